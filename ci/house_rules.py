@@ -14,7 +14,8 @@ import word_tables
 LONGEST_FILE = 500
 # In kilobytes: the manual is read, other pages are looked up.
 LONGEST_PAGE = 25
-LONGEST_PAGES = {"TESTING-FRAMEWORK.md": 15, "README.md": 10}
+# The page of scenarios is one table that the program writes, and grows with the catalogue.
+LONGEST_PAGES = {"TESTING-FRAMEWORK.md": 15, "README.md": 10, "scenarios/README.md": 30}
 CODE = (".cc", ".h", ".go")
 
 # Pattern, the files it is for, and what to say. Each was a mistake somewhere before.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <span>
 
 #include "reports/escape.h"
 #include "reports/figures.h"
@@ -29,6 +30,28 @@ std::string budget_cell(const Budget& budget) {
       share(budget.limit), escape_markup(budget.source));
 }
 
+bool is_table_row(const std::string& line) {
+  return line.starts_with("| ") && line.ends_with(" |");
+}
+
+// Of "| a | b |". The first row and the first column are heads; what ends in "!" is wrong.
+std::string evidence_table(std::span<const std::string> rows) {
+  std::string out = "<table>";
+  for (const std::string& line : rows) {
+    out += "<tr>";
+    for (std::size_t from = 1; from < line.size();) {
+      const std::size_t to = line.find('|', from);
+      std::string cell = line.substr(from, to - from);
+      cell.erase(cell.find_last_not_of(' ') + 1).erase(0, cell.find_first_not_of(' '));
+      const char* const tag = from == 1 || &line == rows.data() ? "th" : "td";
+      out += fmt::format("<{0}{1}>{2}</{0}>", tag, cell.ends_with('!') ? " class=\"wrong\"" : "", escape_markup(cell));
+      from = to + 1;
+    }
+    out += "</tr>";
+  }
+  return out + "</table>";
+}
+
 std::string evidence(const CheckResult& result) {
   if (result.evidence.empty() && result.drawing.empty()) return "";
   // What went wrong is not hidden behind a click.
@@ -36,7 +59,11 @@ std::string evidence(const CheckResult& result) {
       fmt::format("<details{}><summary>Evidence</summary>\n", result.judgement == Judgement::kPass ? "" : " open");
   if (!result.evidence.empty()) {
     out += "<ul class=\"evidence\">\n";
-    for (const std::string& line : result.evidence) out += fmt::format("<li>{}</li>\n", escape_markup(line));
+    for (auto line = result.evidence.begin(); line != result.evidence.end();) {
+      const auto end = std::find_if_not(line, result.evidence.end(), is_table_row);
+      out += fmt::format("<li>{}</li>\n", end == line ? escape_markup(*line) : evidence_table({line, end}));
+      line = std::max(end, line + 1);
+    }
     out += "</ul>\n";
   }
   return out + drawing(result.drawing) + "</details>";

@@ -1,4 +1,4 @@
 add_subdirectory(language)
 add_subdirectory(words)
 add_subdirectory(runner)
-chamber_data(*/*.yaml)
+chamber_data(*/*.yaml observability/*.json)

@@ -14,7 +14,8 @@ const SettingsTable<VaultSettings>& VaultSettings::table() {
           .whole("threshold", &S::threshold, {1, 10}, "How many of the shares are needed.")
           .choice("seal", &S::seal,
                   {{"shamir", "Shares of its key, given by an operator."},
-                   {"transit", "The component transit; nobody has to do anything."}},
+                   {"transit", "The component transit; nobody has to do anything."},
+                   {"awskms", "The component kms, an emulator of AWS KMS; nobody has to do anything."}},
                   "What unseals a node.")
           .flag("attended", &S::attended, "An operator gives a node that was restarted its shares.")
           .flag("audited", &S::audited, "Requests are written to an audit log; without one Vault answers all the same.")
@@ -93,7 +94,11 @@ const SettingsTable<MetricsSettings>& MetricsSettings::table() {
       SettingsTable<S>()
           .duration("alert_after", &S::alert_after, {0s, 1h},
                     "How long a harm lasts until our rules make an alert of it, in whole seconds.")
-          .text("rules", &S::rules, "A file with your own rules for Prometheus, relative to the scenario's; or none.");
+          .text("rules", &S::rules, "A file with your own rules for Prometheus, relative to the scenario's; or none.")
+          .text("dashboard", &S::dashboard,
+                "A file with a dashboard of yours for Grafana, for metrics.look-for-series; or none.")
+          .duration("warn_before", &S::warn_before, {0s, 1h},
+                    "How long before a certificate's end our rules warn of it, in whole seconds.");
   return kTable;
 }
 

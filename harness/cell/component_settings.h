@@ -68,9 +68,11 @@ struct ApplicationSettings {
 };
 
 struct MetricsSettings {
-  static constexpr const char* kNoRules = "none";
+  static constexpr const char* kNoFile = "none";
   std::chrono::seconds alert_after{2};
-  std::string rules = kNoRules;  // what stands in the file that a scenario names
+  std::string rules = kNoFile;      // what stands in the file that a scenario names
+  std::string dashboard = kNoFile;  // the same
+  std::chrono::seconds warn_before = std::chrono::minutes(10);
 
   static const SettingsTable<MetricsSettings>& table();
 };

@@ -16,7 +16,7 @@ namespace chamber {
 struct Finding {
   std::string promise;
   bool held = false;
-  std::string seen;  // what was seen, either way
+  std::string seen;  // what was seen, either way; further lines that begin with "| " are a table in reports
 };
 
 class Fault {

@@ -44,6 +44,7 @@ json to_json(const Stack& stack) {
           {"identity", stack.identity},
           {"objectstore", stack.objectstore},
           {"transit", stack.transit},
+          {"kms", stack.kms},
           {"application", stack.application},
           {"metrics", stack.metrics},
           {"vault_settings", json_of(stack.vault_settings)},
@@ -72,6 +73,7 @@ Result<Stack> stack_from_json(const json& text) {
     text.at("identity").get_to(stack.identity);
     text.at("objectstore").get_to(stack.objectstore);
     text.at("transit").get_to(stack.transit);
+    text.at("kms").get_to(stack.kms);
     text.at("application").get_to(stack.application);
     text.at("metrics").get_to(stack.metrics);
     CHAMBER_CHECK(take(text.at("vault_settings"), stack.vault_settings));

@@ -30,6 +30,7 @@ struct Stack {
   // The servers that must have a version or be of a series ("15"): {"vault", "1.21.1"}. The others: any that will do.
   std::map<std::string, std::string, std::less<>> versions;
   int transit = 0;  // the Vault that unseals the others
+  int kms = 0;      // the key service that does
   int application = 0;
   ApplicationSettings application_settings = {};
   int metrics = 0;

@@ -42,6 +42,13 @@ Result<void> Substrate::skew_clock(std::string_view node, const ClockSkew&, Dura
   return fail(ErrorKind::kHarness, "{} can't tell {} another time", name(), node);
 }
 
+Result<std::string> Substrate::own_ip(std::string_view node) const {
+  for (const NodeSpec& spec : nodes()) {
+    if (spec.name == node && !spec.ports.empty()) return CHAMBER_TRY(address(node, spec.ports.front().name)).ip;
+  }
+  return fail(ErrorKind::kHarness, "the cell has no node '{}' that listens", node);
+}
+
 Result<Address> published_address(const std::map<std::string, std::uint16_t, std::less<>>& ports,
                                   std::string_view name) {
   const auto found = ports.find(name);

@@ -183,6 +183,17 @@ class Hosts {
   [[nodiscard]] virtual std::uint16_t port() const = 0;
 };
 
+// What keeps pods apart.
+class Fences {
+ public:
+  virtual ~Fences() = default;
+  // Whether the one has to reach that port of the other for its work.
+  [[nodiscard]] virtual bool is_needed(const NodeSpec& from, const NodeSpec& to, const PortSpec& port) const = 0;
+  // Each Secret beside the cell's pods that is another component's, and whether the API server would give it to the
+  // ServiceAccount of this node.
+  virtual Result<std::map<std::string, bool>> secrets_of_others(const NodeSpec& node) = 0;
+};
+
 class Substrate {
  public:
   virtual ~Substrate() = default;
@@ -243,6 +254,8 @@ class Substrate {
   virtual Result<int> attach(std::string_view node, const ProcessSpec& process, const std::array<int, 3>& streams) = 0;
 
   [[nodiscard]] virtual Result<Address> address(std::string_view node, std::string_view port) const = 0;
+  // Where all that listens in the node is reached now, at ports that its description doesn't have, too.
+  [[nodiscard]] virtual Result<std::string> own_ip(std::string_view node) const;
   // Where a port with `publish_as` can be reached from outside the cell: 127.0.0.1 and the port the kernel picked.
   [[nodiscard]] virtual Result<Address> published(std::string_view name) const = 0;
 
@@ -257,6 +270,7 @@ class Substrate {
 
   // Null where nodes aren't pods.
   [[nodiscard]] virtual Pods* pods() { return nullptr; }
+  [[nodiscard]] virtual Fences* fences() { return nullptr; }
   // Nothing where nodes aren't pods.
   [[nodiscard]] virtual std::optional<PodApi> pod_api() const { return std::nullopt; }
 

@@ -22,9 +22,6 @@ const std::vector<SubstrateLimits>& substrates() {
        .no_faults = {{"break_names", "pods are known by the cluster's DNS, which they share with Kubernetes itself"},
                      {"limit_memory", "how much memory a pod has is for its manifest to say"},
                      {"skew_clock", "the harness writes into no process of a Kubernetes node"},
-                     {"platform.knock", "a pod is reached at the ports of its own servers alone"},
-                     {"vault.restore", "a pod is reached at the ports of its own servers alone"},
-                     {"vault.try-access", "applications log in with the tokens of their pods, which nobody else has"},
                      {"upgrade", one_version},
                      {"postgres.upgrade", one_version},
                      {"lose_power", keeps_writes},
@@ -33,8 +30,7 @@ const std::vector<SubstrateLimits>& substrates() {
                      {"fail_disk", no_disks}},
        .no_client_links = "the load shares its address with the Kubernetes node, whose own packets would be hurt too",
        .has_store = true,
-       .no_backups = "the image of a PostgreSQL pod has no pgBackRest, and the pod may not talk to the object store",
-       .no_metrics = "there is no image of Prometheus, and pods answer only those that need them"}};
+       .no_backups = "the image of a PostgreSQL pod has no pgBackRest, and the pod may not talk to the object store"}};
   return all;
 }
 

@@ -25,7 +25,6 @@ struct SubstrateLimits {
   std::string no_client_links = {};  // why links between nodes and the load can't be hurt; empty: they can
   bool has_store = false;            // Patroni can keep its lock in the substrate itself
   std::string no_backups = {};       // why PostgreSQL can't be backed up; empty: it can
-  std::string no_metrics = {};       // why there can't be the component metrics; empty: there can
 };
 
 [[nodiscard]] const std::vector<SubstrateLimits>& substrates();

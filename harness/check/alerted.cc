@@ -54,11 +54,6 @@ std::optional<Instant> last_look(const History& history) {
   return last;
 }
 
-// "kill vault-0" is a fault of the kind "kill".
-bool is_of_kind(const Window& fault, const std::string& kind) {
-  return fault.what == kind || fault.what.starts_with(kind + " ");
-}
-
 // What a fault is called ends with the nodes that it hurts, if it hurts some.
 bool can_be_for(const Alert& alert, const Window& fault, const AlertedOptions& options) {
   if (std::ranges::find(options.by, alert.name) == options.by.end()) return false;

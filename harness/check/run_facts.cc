@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <sstream>
 #include <string_view>
 
 #include "harness/check/windows.h"
@@ -120,8 +121,9 @@ CheckResult check_upheld(const History& history, const std::string& kind) {
     const bool held = event.kind == EventKind::kHeld;
     ++result.operations;
     broken += held ? 0 : 1;
-    result.evidence.push_back(
+    std::istringstream lines(
         fmt::format("{} at {}: {}", held ? "held" : "broken", history.when(event.at), event.detail));
+    for (std::string line; std::getline(lines, line);) result.evidence.push_back(line);
   }
   if (result.operations == 0) {
     result.summary = "nothing was looked at";

@@ -21,6 +21,11 @@ struct Window {
   [[nodiscard]] bool overlaps(Instant start, Instant end) const { return start <= to && end >= from; }
 };
 
+// "kill vault-0" is a fault of the kind "kill".
+[[nodiscard]] inline bool is_of_kind(const Window& fault, const std::string& kind) {
+  return fault.what == kind || fault.what.starts_with(kind + " ");
+}
+
 // One for each fault, by start: from its start to its end, or to the end of the history when it never ended.
 [[nodiscard]] std::vector<Window> fault_windows(const History& history);
 

@@ -14,12 +14,14 @@ install(FILES "${completion}/chamber.bash" DESTINATION share/bash-completion/com
 install(FILES "${completion}/chamber.zsh" DESTINATION share/zsh/vendor-completions RENAME _chamber)
 install(FILES "${completion}/chamber.fish" DESTINATION share/fish/vendor_completions.d)
 
-# Two scenarios of each family, as users run them: each in a cell of its own, one at a time. The whole catalogue, healthy and
-# broken, is the matrix `catalogue`: with it the tests would take half an hour longer.
+# Two scenarios of each family whose servers need not be asked for, as users run them: each in a cell of its own, one at a time.
+# The whole catalogue, healthy and broken, is the matrix `catalogue`: with it the tests would take half an hour longer.
 foreach(name IN ITEMS
     vault-leader-killed postgres-primary-host-lost
     unseal-with-wrong-shares audit-device-blocked
     kv-rotated-without-redeploy certificate-expires
+    access-matrix audit-log-rotated
+    vault-restored-from-snapshot vault-rolled-back
     steady-state slow-raft-link)
   add_test(NAME "scenario.${name}"
     COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")

@@ -73,7 +73,8 @@ std::vector<std::string> needed_servers(const Stack& stack, const std::function<
   if (stack.dcs > 0) needed.emplace_back("etcd");
   if (stack.loadbalancer > 0) needed.emplace_back("haproxy");
   if (stack.objectstore > 0) needed.emplace_back("minio");
-  if (stack.metrics > 0) needed.emplace_back("prometheus");
+  if (stack.kms > 0) needed.emplace_back("local-kms");
+  if (stack.metrics > 0) needed.insert(needed.end(), {"prometheus", "alertmanager", "blackbox-exporter"});
   if (stack.identity > 0) {
     const std::string& engine = stack.identity_settings.engine;
     const bool real = engine != "standin" && there(stack.server("zitadel"));

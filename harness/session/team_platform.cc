@@ -72,6 +72,7 @@ constexpr std::array kNeedsOurs{
 
 std::string word_that_needs_ours(const FoundComponent& found, const language::Plan& plan) {
   const auto needs_ours = [&](const std::string& name) {
+    if (name.starts_with("platform.")) return true;
     return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
   };
   for (const language::LoadEntry& load : plan.load) {
@@ -186,6 +187,7 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
 
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
   for (const FoundComponent* const found : tested_by(platform, plan)) {
+    if (plan.stack.nodes("metrics") > 0) return fmt::format("metrics needs a {} that chamber set up", found->component);
     if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
       return fmt::format("{} needs a {} that chamber set up", word, found->component);
     }

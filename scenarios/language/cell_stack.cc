@@ -22,14 +22,20 @@ Result<void> take_settings(const ResolvedStack& stack, std::string_view componen
   return {};
 }
 
-// In place of the name of a team's file of rules what stands in it: the cell may not see the file.
-Result<void> read_rules(const ResolvedStack& stack, MetricsSettings& settings) {
-  if (settings.rules == MetricsSettings::kNoRules) return {};
-  const auto* const written = stack.find("metrics")->settings.find("rules");
-  const std::filesystem::path folder = std::filesystem::path(written->source.file()).parent_path();
-  auto text = document::read_text(folder / settings.rules);
-  if (!text) return tl::unexpected(text.error().context(written->source.text()));
-  settings.rules = *std::move(text);
+// In place of the name of a team's file what stands in it: the cell may not see the file.
+Result<void> read_teams_file(const ResolvedStack& stack, std::string_view name, std::string& setting) {
+  if (setting == MetricsSettings::kNoFile) return {};
+  const auto* const written = stack.find("metrics")->settings.find(name);
+  const std::filesystem::path file = std::filesystem::path(written->source.file()).parent_path() / setting;
+  setting = CHAMBER_TRY(document::read_text(file).context(written->source.text()));
+  if (name != "dashboard") return {};
+  try {
+    setting = nlohmann::json::parse(setting).dump();
+  } catch (const nlohmann::json::parse_error& problem) {
+    const std::string_view before = std::string_view(setting).substr(0, problem.byte - 1);
+    return fail(ErrorKind::kInput, "{}:{}:{}: this is no JSON; right would be a dashboard as Grafana exports it",
+                file.string(), std::ranges::count(before, '\n') + 1, before.size() - before.rfind('\n'));
+  }
   return {};
 }
 
@@ -44,15 +50,16 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   chamber::Stack cell;
   cell.profile = *stack.profile;
   cell.kubernetes_nodes = static_cast<int>(*stack.kubernetes_nodes);
-  const std::array<std::pair<const char*, int*>, 9> counts = {{{"vault", &cell.vault},
-                                                               {"postgres", &cell.postgres},
-                                                               {"dcs", &cell.dcs},
-                                                               {"loadbalancer", &cell.loadbalancer},
-                                                               {"identity", &cell.identity},
-                                                               {"objectstore", &cell.objectstore},
-                                                               {"transit", &cell.transit},
-                                                               {"application", &cell.application},
-                                                               {"metrics", &cell.metrics}}};
+  const std::array<std::pair<const char*, int*>, 10> counts = {{{"vault", &cell.vault},
+                                                                {"postgres", &cell.postgres},
+                                                                {"dcs", &cell.dcs},
+                                                                {"loadbalancer", &cell.loadbalancer},
+                                                                {"identity", &cell.identity},
+                                                                {"objectstore", &cell.objectstore},
+                                                                {"transit", &cell.transit},
+                                                                {"kms", &cell.kms},
+                                                                {"application", &cell.application},
+                                                                {"metrics", &cell.metrics}}};
   for (const auto& [name, count] : counts) *count = static_cast<int>(stack.nodes(name));
   for (const ResolvedComponent& component : stack.components) {
     if (component.version.source.is_default()) continue;
@@ -66,7 +73,10 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   CHAMBER_CHECK(take_settings(stack, "loadbalancer", cell.loadbalancer_settings));
   CHAMBER_CHECK(take_settings(stack, "application", cell.application_settings));
   CHAMBER_CHECK(take_settings(stack, "metrics", cell.metrics_settings));
-  if (files == TeamsFiles::kRead) CHAMBER_CHECK(read_rules(stack, cell.metrics_settings));
+  if (files == TeamsFiles::kRead) {
+    CHAMBER_CHECK(read_teams_file(stack, "rules", cell.metrics_settings.rules));
+    CHAMBER_CHECK(read_teams_file(stack, "dashboard", cell.metrics_settings.dashboard));
+  }
   if (const ResolvedComponent* const identity = stack.find("identity"))
     cell.identity_settings.engine = *identity->engine;
   for (const ResolvedComponent& component : stack.components) {

@@ -72,6 +72,11 @@ TEST(CellStack, CarriesATeamsAlertRulesFromBesideTheScenario) {
   EXPECT_THAT(missing.error().message(), testing::StartsWith(scenario + ":1:39: "));
   EXPECT_THAT(missing.error().message(), testing::HasSubstr((folder / "theirs.yml").string()));
   EXPECT_TRUE(cell("{vault: 1, metrics: {nodes: 1, rules: theirs.yml}}", scenario, TeamsFiles::kNamed));
+
+  std::ofstream(folder / "board.json") << "{\n  \"panels\": [,]\n}";
+  const auto wrong = cell("{vault: 1, metrics: {nodes: 1, dashboard: board.json}}", scenario);
+  ASSERT_FALSE(wrong);
+  EXPECT_THAT(wrong.error().message(), testing::HasSubstr("board.json:2:14: this is no JSON"));
   std::filesystem::remove_all(folder);
 }
 

@@ -104,7 +104,7 @@ class Validation {
   void need_component(const std::string& component, const std::string& by, const Source& where) {
     if (stack_.find(component) != nullptr) return;
     mistakes_.add(where, fmt::format("{} needs {}, which isn't in the stack; add {}: {} there", by, component,
-                                     component, vocabulary_.component(component)->minimal));
+                                     component, std::max<std::int64_t>(1, vocabulary_.component(component)->minimal)));
   }
 
   void target(const std::string& name, const Source& where) {
@@ -151,10 +151,11 @@ class Validation {
     const ResolvedComponent* const component = stack_.find(spec.component);
     if (!spec.only_with || component == nullptr) return;
     const auto& [setting, wanted] = *spec.only_with;
-    const auto is = component->settings.get<std::string>(setting);
-    if (is && *is == wanted) return;
+    const auto* const written = component->settings.find(setting);
+    const std::string is = written == nullptr ? "none" : to_text(written->value);
+    if (is == wanted) return;
     mistakes_.add(fault.kind.source, fmt::format("{} needs {}: {{{}: {}}}, and the stack has {}", quote(spec.name),
-                                                 spec.component, setting, wanted, is ? *is : is.error().message()));
+                                                 spec.component, setting, wanted, is));
   }
 
   // Targets and budgets among the parameters must be there too.

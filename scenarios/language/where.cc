@@ -30,7 +30,6 @@ bool has_own_store(const SubstrateLimits& substrate, const ResolvedStack& stack)
 
 std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan) {
   if (!substrate.no_backups.empty() && has_backups(plan.stack)) return "postgres.backups: " + substrate.no_backups;
-  if (!substrate.no_metrics.empty() && plan.stack.nodes("metrics") > 0) return "metrics: " + substrate.no_metrics;
   const bool no_store = has_own_store(substrate, plan.stack);
   for (const FaultEntry& fault : plan.faults) {
     const auto impossible = substrate.no_faults.find(*fault.kind);

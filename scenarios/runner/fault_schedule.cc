@@ -344,7 +344,8 @@ void FaultSchedule::found(const language::FaultEntry& entry, const std::string& 
   for (const Finding& finding : fault.findings()) {
     recorder_.event(finding.held ? EventKind::kHeld : EventKind::kBroken, *entry.kind,
                     fmt::format("{}: {}", finding.promise, finding.seen));
-    tell(fmt::format("{}: {}: {}: {}", subject, finding.held ? "held" : "BROKEN", finding.promise, finding.seen));
+    tell(fmt::format("{}: {}: {}: {}", subject, finding.held ? "held" : "BROKEN", finding.promise,
+                     finding.seen.substr(0, finding.seen.find('\n'))));
   }
 }
 

@@ -154,8 +154,9 @@ class Run {
       const std::string settings = component.name + "_settings";
       if (!made.contains(settings)) continue;
       for (const auto& [name, value] : component.settings.all()) {
-        // By itself the store is what the cell has, and of the rules it has what stood in their file.
-        if (value.source.is_default() || name == "store" || name == "rules" || !made[settings].contains(name)) continue;
+        // By itself the store is what the cell has, and of a team's files it has what stood in them.
+        if (name == "store" || name == "rules" || name == "dashboard") continue;
+        if (value.source.is_default() || !made[settings].contains(name)) continue;
         if (made[settings][name] == asked[settings][name]) continue;
         return fail(ErrorKind::kHarness,
                     "not run: it asks for stack.{}.{}: {}, and this cell was made with another; `chamber run` without "

@@ -14,11 +14,23 @@ ParameterSpec count(const char* name, const char* doc, std::int64_t fallback) {
           .bounds = document::Bounds<std::int64_t>{1, 10}};
 }
 
+// How it is done rightly; false is the mistake that a scenario's fails_when makes.
+ParameterSpec rightly(const char* name, const char* doc) {
+  return {.name = name, .type = ParameterType::kFlag, .doc = doc, .fallback = true};
+}
+
+// What is done at once, and to a component as a whole.
+FaultSpec whole(const std::string& name, const char* doc, std::vector<ParameterSpec> parameters = {}) {
+  return {.name = name,
+          .doc = doc,
+          .lasting = Lasting::kNo,
+          .parameters = std::move(parameters),
+          .component = name.substr(0, name.find('.')),
+          .takes_target = false};
+}
+
 ParameterSpec finish() {
-  return {.name = "finish",
-          .type = ParameterType::kFlag,
-          .doc = "False: it is given up before its end, and taken for done.",
-          .fallback = true};
+  return rightly("finish", "False: it is given up before its end, and taken for done.");
 }
 
 // About what Vault keeps for others.
@@ -27,40 +39,33 @@ std::vector<FaultSpec> vault_secret_actions() {
                                  .type = ParameterType::kDuration,
                                  .doc = "No password may get older than this.",
                                  .required = true};
-  const ParameterSpec latest = {.name = "latest",
-                                .type = ParameterType::kFlag,
-                                .doc = "False: the snapshot is from before the last writes.",
-                                .fallback = true};
+  const ParameterSpec into = {.name = "into",
+                              .type = ParameterType::kChoice,
+                              .doc = "Where it is restored.",
+                              .fallback = ParameterValue(std::string("fresh")),
+                              .choices = {{"fresh", "A server of its own, beside the cluster."},
+                                          {"cluster", "The running cluster, which forgets what came after it."}}};
+  const ParameterSpec latest = rightly("latest", "False: the snapshot is from before the last writes.");
   return {
-      {.name = "vault.rotate-static-role",
-       .doc = "Gives the database engine's static role a new password.",
-       .lasting = Lasting::kNo,
-       .component = "vault",
-       .takes_target = false},
-      {.name = "vault.rotate-database-root",
-       .doc = "Gives Vault's own account in the database a password that nobody else knows.",
-       .lasting = Lasting::kNo,
-       .parameters = {finish()},
-       .component = "vault",
-       .takes_target = false},
+      whole("vault.rotate-static-role", "Gives the database engine's static role a new password."),
+      whole("vault.rotate-database-root",
+            "Gives Vault's own account in the database a password that nobody else knows.", {finish()}),
       {.name = "vault.watch-passwords",
        .doc = "How old the static role's password gets until Vault replaces it (stack.vault.password_lifetime).",
        .parameters = {at_most},
        .component = "vault",
        .takes_target = false},
       {.name = "vault.restore",
-       .doc = "A snapshot is restored into a fresh server; whether every secret is in it is looked at.",
+       .doc = "A snapshot is restored into a fresh server or the running cluster; whether every secret is in it is "
+              "looked at.",
        .lasting = Lasting::kNo,
-       .parameters = {latest},
+       .parameters = {latest, into},
        .component = "vault",
        .takes_target = false,
        .only_with = std::make_pair("seal", "shamir")},
-      {.name = "vault.try-access",
-       .doc = "Every application tries every one's secrets and transit key; whether it gets at its own alone is looked "
-              "at.",
-       .lasting = Lasting::kNo,
-       .component = "vault",
-       .takes_target = false}};
+      whole("vault.try-access",
+            "Every application tries every one's secrets and transit key; whether it gets at its own alone is looked "
+            "at.")};
 }
 
 std::vector<FaultSpec> vault_actions() {
@@ -73,21 +78,12 @@ std::vector<FaultSpec> vault_actions() {
                                   .required = true,
                                   .bounds = document::Bounds<std::int64_t>{Duration(std::chrono::seconds(2)).count(),
                                                                            Duration(std::chrono::hours(24)).count()}};
-  const ParameterSpec renew = {.name = "renew",
-                               .type = ParameterType::kFlag,
-                               .doc = "False: nobody renews them, and they expire.",
-                               .fallback = true};
-  const ParameterSpec keep = {.name = "keep",
-                              .type = ParameterType::kFlag,
-                              .doc = "False: what was written before is deleted.",
-                              .fallback = true};
+  const ParameterSpec renew = rightly("renew", "False: nobody renews them, and they expire.");
+  const ParameterSpec keep = rightly("keep", "False: what was written before is deleted.");
   const auto of_shares = std::make_pair("seal", "shamir");
   return {
-      {.name = "vault.step-down",
-       .doc = "The active node gives up its leadership (sys/step-down); for 10 s it does not stand again.",
-       .lasting = Lasting::kNo,
-       .component = "vault",
-       .takes_target = false},
+      whole("vault.step-down",
+            "The active node gives up its leadership (sys/step-down); for 10 s it does not stand again."),
       {.name = "vault.seal",
        .doc = "The node forgets its keys (sys/seal) until the fault's end; then it is unsealed.",
        .component = "vault"},
@@ -105,16 +101,9 @@ std::vector<FaultSpec> vault_actions() {
        .takes_target = false,
        .least_nodes = 2,
        .only_with = of_shares},
-      {.name = "vault.rotate-barrier",
-       .doc = "Takes a new key for all that is written from now on (sys/rotate).",
-       .lasting = Lasting::kNo,
-       .component = "vault",
-       .takes_target = false},
-      {.name = "vault.generate-root",
-       .doc = "Makes a root token with a quorum of shares (sys/generate-root), uses it and revokes it.",
-       .lasting = Lasting::kNo,
-       .component = "vault",
-       .takes_target = false},
+      whole("vault.rotate-barrier", "Takes a new key for all that is written from now on (sys/rotate)."),
+      whole("vault.generate-root",
+            "Makes a root token with a quorum of shares (sys/generate-root), uses it and revokes it."),
       {.name = "vault.block-audit",
        .doc = "The node's audit log can't be written until the fault's end.",
        .component = "vault"},
@@ -134,14 +123,9 @@ std::vector<FaultSpec> vault_actions() {
 }
 
 std::vector<FaultSpec> postgres_actions() {
-  const ParameterSpec log = {.name = "log",
-                             .type = ParameterType::kFlag,
-                             .doc = "The log since the base backup is restored too.",
-                             .fallback = ParameterValue(true)};
-  const ParameterSpec reads = {.name = "reads",
-                               .type = ParameterType::kFlag,
-                               .doc = "False: the verification reads no file, and asks only for the backup's state.",
-                               .fallback = ParameterValue(true)};
+  const ParameterSpec log = rightly("log", "The log since the base backup is restored too.");
+  const ParameterSpec reads =
+      rightly("reads", "False: the verification reads no file, and asks only for the backup's state.");
   const ParameterSpec to = {.name = "to",
                             .doc = "The version: such as 15.20 or 17; `chamber servers get postgresql@15.20` gets it.",
                             .required = true};
@@ -151,36 +135,52 @@ std::vector<FaultSpec> postgres_actions() {
                                     .required = true,
                                     .bounds = document::Bounds<std::int64_t>{1 << 20, 1 << 28}};
   return {
-      {.name = "postgres.switchover",
-       .doc = "Patroni is asked to hand over from the primary to a standby that has everything.",
-       .lasting = Lasting::kNo,
-       .component = "postgres",
-       .takes_target = false},
-      {.name = "postgres.restore",
-       .doc = "The backup is restored into a fresh server, up to a point that is named now; whether every row is in "
-              "it is looked at.",
-       .lasting = Lasting::kNo,
-       .parameters = {log},
-       .component = "postgres",
-       .takes_target = false},
-      {.name = "postgres.upgrade",
-       .doc = "PostgreSQL itself goes on in another version: a minor one node by node, a major one by pg_upgrade.",
-       .lasting = Lasting::kNo,
-       .parameters = {to},
-       .component = "postgres",
-       .takes_target = false},
+      whole("postgres.switchover", "Patroni is asked to hand over from the primary to a standby that has everything."),
+      whole("postgres.restore",
+            "The backup is restored into a fresh server, up to a point that is named now; whether every row is in "
+            "it is looked at.",
+            {log}),
+      whole("postgres.upgrade",
+            "PostgreSQL itself goes on in another version: a minor one node by node, a major one by pg_upgrade.", {to}),
       {.name = "postgres.write-log",
        .doc = "So much is written into the log, with a checkpoint every 5 s.",
        .parameters = {per_second},
        .component = "postgres",
        .takes_target = false},
-      {.name = "postgres.damage-backup",
-       .doc = "One byte of the base backup, then one of the archived log, is wrong for a while; whether a "
-              "verification says so is looked at.",
-       .lasting = Lasting::kNo,
-       .parameters = {reads},
-       .component = "postgres",
-       .takes_target = false}};
+      whole("postgres.damage-backup",
+            "One byte of the base backup, then one of the archived log, is wrong for a while; whether a "
+            "verification says so is looked at.",
+            {reads})};
+}
+
+std::vector<FaultSpec> rebuild_actions() {
+  const ParameterSpec each_within = {
+      .name = "each_within",
+      .type = ParameterType::kDuration,
+      .doc = "After so long a step is given up: object store, Vault, PostgreSQL, applications.",
+      .fallback = ParameterValue(Duration(std::chrono::minutes(5)))};
+  std::vector<FaultSpec> both{
+      whole("platform.back-up", "A snapshot of Vault and PostgreSQL's log until now go to the object store."),
+      whole("platform.rebuild",
+            "Every node is killed and wiped but for the object store's drives, and all is made again of the last "
+            "platform.back-up.",
+            {each_within, rightly("old_masterkey", "False: identity gets a masterkey that is drawn anew.")})};
+  for (FaultSpec& spec : both) {
+    spec.component = "postgres";  // whose backups bring Vault and the object store with them
+    spec.only_with = std::make_pair("backups", "true");
+  }
+  return both;
+}
+
+// Beside Vault's own.
+std::vector<FaultSpec> access_actions() {
+  return {
+      whole("postgres.try-access", "Every role tries every table; whether it gets at its own alone is looked at.",
+            {rightly("apart", "False: the load's role may read all data.")}),
+      whole("objectstore.try-access", "Two tenants, and who has no key, try every bucket.",
+            {rightly("apart", "False: a tenant's policy has a wildcard for its bucket.")}),
+      whole("identity.try-access", "Owners and members of two organisations (the stand-in has one) look each other up.",
+            {rightly("apart", "False: members are made owners.")})};
 }
 
 // Of identity, the object store and all together.
@@ -196,36 +196,32 @@ std::vector<FaultSpec> other_actions() {
                                  .type = ParameterType::kDuration,
                                  .doc = "How long the old keys stay after the switch, for what is under way.",
                                  .fallback = ParameterValue(Duration(std::chrono::seconds(1)))};
-  const ParameterSpec restart = {.name = "restart",
-                                 .type = ParameterType::kFlag,
-                                 .doc = "Start the nodes again, without which they keep the old keys.",
-                                 .fallback = ParameterValue(true)};
+  const ParameterSpec restart = rightly("restart", "Start the nodes again, without which they keep the old keys.");
   return {
       {.name = "platform.knock",
-       .doc = "Whether a listener takes plain text or an old TLS, or shows what another authority signed.",
+       .doc = "Whether a listener takes plain text or an old TLS, or shows what another authority signed; of pods also "
+              "whom they reach and which Secrets they may read.",
        .lasting = Lasting::kNo,
        .takes_target = false},
-      {.name = "identity.rotate-machine-keys",
-       .doc = "Each machine user that logs in with a key gets another; whether the old one is then refused is looked "
-              "at.",
-       .lasting = Lasting::kNo,
-       .parameters = {order, overlap},
-       .component = "identity",
-       .takes_target = false},
-      {.name = "objectstore.rotate-keys",
-       .doc = "New root keys reach every node through Vault, and the nodes are started again; whether the old ones "
-              "are then refused is looked at.",
-       .lasting = Lasting::kNo,
-       .parameters = {restart},
-       .component = "objectstore",
-       .takes_target = false}};
+      whole("metrics.look-for-series", "Whether some server exports each series that a rule or the dashboard names."),
+      whole("kms.rotate-key", "The key gets new material; whether it still opens what the old one sealed is looked at.",
+            {rightly("keep", "False: the old material is gone.")}),
+      whole("identity.rotate-machine-keys",
+            "Each machine user that logs in with a key gets another; whether the old one is then refused is looked "
+            "at.",
+            {order, overlap}),
+      whole("objectstore.rotate-keys",
+            "New root keys reach every node through Vault, and the nodes are started again; whether the old ones "
+            "are then refused is looked at.",
+            {restart})};
 }
 
 }  // namespace
 
 std::vector<FaultSpec> component_actions() {
   std::vector<FaultSpec> all = vault_actions();
-  for (std::vector<FaultSpec> some : {vault_secret_actions(), postgres_actions(), other_actions()}) {
+  for (std::vector<FaultSpec> some :
+       {vault_secret_actions(), postgres_actions(), rebuild_actions(), access_actions(), other_actions()}) {
     std::move(some.begin(), some.end(), std::back_inserter(all));
   }
   return all;

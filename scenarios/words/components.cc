@@ -83,7 +83,7 @@ ComponentSpec vault() {
           .production = 3,
           .impossible = {{2, "Raft needs both of two nodes for a quorum, so either one's loss stops it; write 1 or 3"}},
           .tolerates = kMinority,
-          .needs_when = {{"seal", "transit", "transit"}, {"backups", "true", "objectstore"}},
+          .needs_when = {{"seal", "transit", "transit"}, {"seal", "awskms", "kms"}, {"backups", "true", "objectstore"}},
           .engines = {{"vault", "The server."}},
           .settings = and_what_chaos_may(VaultSettings::table().specs()),
           .rule = vault_shares};
@@ -148,7 +148,7 @@ std::vector<ComponentSpec> standard_components() {
        .engines = {{"agent", "The Vault Agent."}},
        .settings = ApplicationSettings::table().specs()},
       {.name = "metrics",
-       .doc = "Prometheus, which asks every server of the stack for its metrics and makes alerts of them.",
+       .doc = "Prometheus, Alertmanager and a blackbox exporter: the metrics of every server, and alerts of them.",
        .minimal = 0,
        .production = 0,
        .most = 1,
@@ -159,7 +159,13 @@ std::vector<ComponentSpec> standard_components() {
        .minimal = 0,
        .production = 0,
        .most = 1,
-       .engines = {{"vault", "The server."}}}};
+       .engines = {{"vault", "The server."}}},
+      {.name = "kms",
+       .doc = "An emulator of AWS KMS, whose key unseals Vault; reports mark it as a stand-in.",
+       .minimal = 0,
+       .production = 0,
+       .most = 1,
+       .engines = {{"local-kms", "The emulator."}}}};
   for (ComponentSpec& component : all) add_broken(component);
   return all;
 }

@@ -1,5 +1,6 @@
 // What the faults themselves must have shown.
 #include "harness/check/alerted.h"
+#include "harness/check/lost_since.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
@@ -63,6 +64,25 @@ CheckWord alerted_word() {
           kOfService};
 }
 
+Result<std::vector<Check>> lost_since(const CheckRequest& request) {
+  const LostSinceOptions options{request.subject(), CHAMBER_TRY(request.entry.parameters.get<std::string>("by")),
+                                 CHAMBER_TRY(limit_of(request, "at_most")).at_most};
+  return std::vector<Check>{
+      {request.name(), [options](const History& history) { return check_lost_since(history, options); }}};
+}
+
+CheckWord lost_since_word() {
+  const ParameterSpec by = {.name = "by",
+                            .type = ParameterType::kText,
+                            .doc = "The kind of the one fault that may lose something.",
+                            .fallback = value("platform.rebuild")};
+  return {{.name = "lost_since",
+           .doc = "How long before a disaster the oldest write was acknowledged that it undid.",
+           .parameters = {at_most_parameter(), by},
+           .needs_fault = true},
+          lost_since};
+}
+
 }  // namespace
 
 std::vector<CheckWord> fault_checks() {
@@ -84,7 +104,8 @@ std::vector<CheckWord> fault_checks() {
             .subject = Subject::kFault,
             .needs_fault = true},
            of_subject(check_upheld)},
-          alerted_word()};
+          alerted_word(),
+          lost_since_word()};
 }
 
 }  // namespace chamber::language

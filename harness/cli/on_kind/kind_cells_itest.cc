@@ -276,6 +276,27 @@ TEST_F(KindCells, APodMayTalkToThoseItNeedsAndToNobodyElse) {
       << "what an agent wrote is where applications on Kubernetes look for it";
 }
 
+TEST_F(KindCells, FencesThatAreDownAreFound) {
+  ASSERT_EQ(chamber({"up", "minimal", "--on", "kind"}).code, 0) << text_of(root_ / "err");
+  const fs::path cell = only_folder();
+  const auto knock = [&](const char* out) {
+    return chamber(
+        {"run", "closed-doors", "--set", "stack.profile=minimal", "--in", cell.filename(), "--out", root_ / out});
+  };
+  const Ended closed = knock("closed");
+  EXPECT_EQ(closed.code, 0) << closed.out << closed.err;
+  const std::string config = "--kubeconfig=" + (cell / kind::kKubeconfig).string();
+  output_of({images_.kubectl, config, "--namespace=cell", "delete", "networkpolicy", "--all"});
+  output_of({images_.kubectl, config, "create", "clusterrolebinding", "careless", "--clusterrole=edit",
+             "--serviceaccount=cell:identity"});
+  const Ended open = knock("open");
+  EXPECT_EQ(open.code, 1) << open.out << open.err;
+  const std::string page = text_of(root_ / "open/report.html");
+  EXPECT_THAT(page, HasSubstr("objectstore gets at postgres sql"));
+  EXPECT_THAT(page, HasSubstr("<td class=\"wrong\">yes!</td>"));
+  EXPECT_THAT(page, HasSubstr("identity may read vault-secret-files"));
+}
+
 TEST_F(KindCells, ASecretThatKubernetesTellsIsNoSecret) {
   ASSERT_EQ(chamber({"up", "minimal", "--on", "kind"}).code, 0) << text_of(root_ / "err");
   const std::string scenario = write("small.yaml",
