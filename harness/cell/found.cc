@@ -25,6 +25,14 @@ Shape<FoundPod> pod_shape() {
       .required("label", &FoundPod::label, label, "");
 }
 
+Shape<FoundTls> tls_shape() {
+  return Object<FoundTls>("a way to verify")
+      .required("secret", &FoundTls::secret, any_text(), "")
+      .required("key", &FoundTls::key, any_text(), "")
+      .required("name", &FoundTls::name, any_text(), "")
+      .required("authority", &FoundTls::authority, any_text(), "");
+}
+
 Shape<FoundLogin> login_shape() {
   using L = FoundLogin;
   return Object<L>("a login")
@@ -40,6 +48,9 @@ Shape<FoundLogin> login_shape() {
 bool takes_place(const FoundComponent& found, const Stack& stack) {
   if (!found.replaces_ours) return false;
   if (found.component == "vault") return stack.vault > 0;
+  if (found.component == "identity" || (found.serves_identity && stack.identity > 0)) {
+    return stack.identity > 0 && !stack.vault_settings.issues_certificates();
+  }
   if (found.component == "postgres") return stack.postgres > 0 && stack.identity == 0 && stack.vault == 0;
   const bool for_backups = stack.vault_settings.backups || stack.postgres_settings.backups;
   return stack.objectstore > 0 && !for_backups && !stack.vault_settings.issues_certificates();
@@ -64,6 +75,11 @@ const Shape<FoundComponent>& found_shape() {
                                     .required("service_port", &F::service_port, document::count<std::uint16_t>(), "")
                                     .required("configuration", &F::configuration, any_text(), "")
                                     .required("login", &F::login, login_shape(), "")
+                                    .required("tls", &F::tls, tls_shape(), "")
+                                    .required("issuer", &F::issuer, any_text(), "")
+                                    .required("has_patroni", &F::has_patroni, document::flag(), "")
+                                    .required("serves_identity", &F::serves_identity, document::flag(), "")
+                                    .required("failover_s", &F::failover_s, document::amount(), "")
                                     .required("replaces_ours", &F::replaces_ours, document::flag(), "")
                                     .required("slower", &F::slower, document::amount(), "")
                                     .required("why_slower", &F::why_slower, any_text(), "")

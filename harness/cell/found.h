@@ -25,6 +25,14 @@ struct FoundLogin {
   std::string password_key;  //
 };
 
+// How its listeners are verified.
+struct FoundTls {
+  std::string secret;          // with the certificate of who signed theirs; empty: they speak plain text
+  std::string key;             // of it
+  std::string name;            // that each node's certificate has
+  std::string authority = {};  // what stands there, once it was read
+};
+
 struct FoundComponent {
   std::string component;       // "vault", as a stack knows it
   std::string made_by;         // "hashicorp/vault-helm"
@@ -36,7 +44,12 @@ struct FoundComponent {
   std::uint16_t service_port = 0;
   std::string configuration;  // the server's own, as the cluster has it
   FoundLogin login;
-  bool replaces_ours = false;  // where takes_place() says so; else ours is tested, and stands beside it
+  FoundTls tls;
+  std::string issuer;            // of identity: "https://login.example:8443"
+  bool has_patroni = false;      // of postgres
+  bool serves_identity = false;  // of postgres: it is their identity's database, and both are tested together
+  double failover_s = 0;         // of postgres without Patroni: what the team says it takes; 0: nobody did
+  bool replaces_ours = false;    // where takes_place() says so; else ours is tested, and stands beside it
   // How many times as long as ours it takes by its configuration to replace a leader that was lost, and what says so.
   double slower = 1;
   std::string why_slower;

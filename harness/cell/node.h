@@ -59,11 +59,16 @@ enum class ApiUse {
   kKeepsState,     // Patroni keeps its lock and its configuration there
 };
 
+inline constexpr const char* kGivenLabel = "chamber/pod";  // by us, to a pod that has none of its own
+
 // A pod that others made and Kubernetes starts, in place of one that is made from a NodeSpec.
 struct FoundPod {
   std::string name_space;
   std::string name;
   std::pair<std::string, std::string> label;  // which no other pod there has, and its successors do
+
+  // Not one of a Deployment, whose successor is another pod by name and label.
+  [[nodiscard]] bool has_successors() const { return label.first != kGivenLabel; }
 };
 
 struct NodeSpec {

@@ -17,6 +17,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "harness/net/jwt.h"
 #include "harness/session/cell_client.h"
 #include "scenarios/language/cell_stack.h"
 
@@ -36,31 +37,61 @@ void compare_with_ours(FoundComponent& found) {
     found.why_slower =
         fmt::format("performance_multiplier is {} in the configuration of {}", multiplier, found.service);
   }
-  if (found.component != "postgres" || found.configuration.empty()) return;
-  const json configuration = json::parse(found.configuration, nullptr, false);
-  const auto theirs = PatroniTimes::of(configuration.is_object() ? configuration : json::object(), "");
-  if (!theirs) return;
-  const PostgresSettings ours;
+  if (found.component != "postgres") return;
   const auto budget = [](const PatroniTimes& times) {
     return patroni_budgets(times, {}).at("patroni.failover_budget").value;
   };
-  found.slower = budget(*theirs) / budget({ours.ttl, ours.loop_wait, ours.retry_timeout, ours.primary_start_timeout});
-  if (found.slower <= 1) {
-    found.slower = 1;
-    return;
+  double theirs = found.failover_s;
+  std::string why = fmt::format("the platform file allows {} s for a failover", theirs);
+  if (found.has_patroni) {
+    const json configuration = json::parse(found.configuration, nullptr, false);
+    const auto times = PatroniTimes::of(configuration.is_object() ? configuration : json::object(), "");
+    if (!times) return;
+    theirs = budget(*times);
+    why = fmt::format("ttl is {} s and loop_wait {} s in the configuration of {}", times->ttl.count(),
+                      times->loop_wait.count(), found.service);
   }
-  found.why_slower = fmt::format("ttl is {} s and loop_wait {} s in the configuration of {}", theirs->ttl.count(),
-                                 theirs->loop_wait.count(), found.service);
+  const PostgresSettings ours;
+  found.slower =
+      std::max(1.0, theirs / budget({ours.ttl, ours.loop_wait, ours.retry_timeout, ours.primary_start_timeout}));
+  if (found.slower > 1) found.why_slower = why;
+}
+
+// What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
+Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
+  const Deadline deadline = Deadline::in(kind::kApiCall);
+  const std::string space = "/api/v1/namespaces/" + found.pods.front().name_space;
+  for (FoundPod& pod : found.pods) {
+    if (!pod.label.first.empty()) continue;
+    pod.label = {kGivenLabel, pod.name};
+    const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
+    CHAMBER_TRY(api.call({.method = "PATCH",
+                          .target = space + "/pods/" + pod.name,
+                          .headers = {{"Content-Type", "application/merge-patch+json"}},
+                          .body = patch.dump()},
+                         deadline));
+  }
+  if (found.tls.secret.empty()) return {};
+  const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
+  found.tls.authority = CHAMBER_TRY(base64_decode(secret.at("data").value(found.tls.key, "")));
+  return {};
 }
 
 // What still lacks of what was recognised.
-std::string missing(const std::vector<FoundComponent>& components) {
+std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
   std::vector<std::string> all;
+  for (const json* const cluster : inventory.of_kind("Cluster")) {
+    if (cluster->value("/status/readyInstances"_json_pointer, 0) >= cluster->value("/spec/instances"_json_pointer, 1))
+      continue;
+    all.push_back(kubernetes::full_name(*cluster) + ": " + cluster->value("/status/phase"_json_pointer, "not begun"));
+  }
   for (const FoundComponent& component : components) {
     all.insert(all.end(), component.missing.begin(), component.missing.end());
   }
-  if (!components.empty()) return fmt::format("{}", fmt::join(all, "; "));
-  return fmt::format("nothing in the cluster is known; known are {}", fmt::join(kubernetes::known_charts(), ", "));
+  if (!components.empty() || !all.empty()) return fmt::format("{}", fmt::join(all, "; "));
+  return fmt::format(
+      "nothing in the cluster is known; known are {}; for others write a line such as `vault: {{pods: app=secrets}}`",
+      fmt::join(kubernetes::known_charts(), ", "));
 }
 
 // What asks of their nodes, or of what is behind them, what only those that we made have.
@@ -70,9 +101,37 @@ constexpr std::array kNeedsOurs{
     "vault.restore",          "vault.try-access",         "vault.short-certificates",   "vault.watch-certificates",
     "objectstore.rotate-keys"};
 
+constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
+                                       "vault.rotate-database-root", "vault.watch-passwords"};
+
+// The first fault that is of this component or role, or is aimed at it; empty: none is.
+std::string fault_of(const language::Plan& plan, const std::string& what) {
+  for (const language::FaultEntry& fault : plan.faults) {
+    const std::string to = fault.parameters.maybe<std::string>("to").value_or(std::nullopt).value_or("");
+    if (fault.kind->starts_with(what) || (fault.target && (*fault.target)->starts_with(what)) || to.starts_with(what)) {
+      return fault.name();
+    }
+  }
+  return "";
+}
+
+std::string why_not_with_database(const FoundComponent& found, const language::Plan& plan) {
+  std::vector<std::string> lacks{"loadbalancer", "dcs"};
+  if (!found.has_patroni) lacks.insert(lacks.end(), {"postgres.sync", "postgres.switchover"});
+  for (const std::string& what : lacks) {
+    const std::string fault = fault_of(plan, what);
+    if (!fault.empty()) return fmt::format("{} needs what their postgres doesn't have", fault);
+  }
+  if (found.has_patroni || found.failover_s > 0 || fault_of(plan, "postgres").empty()) return "";
+  return "nothing tells how long a failover of theirs may take; write `postgres: {failover: 60s}` into the platform "
+         "file";
+}
+
 std::string word_that_needs_ours(const FoundComponent& found, const language::Plan& plan) {
   const auto needs_ours = [&](const std::string& name) {
     if (name.starts_with("platform.")) return true;
+    if (found.component == "postgres" && std::ranges::find(kOfDatabaseEngine, name) != kOfDatabaseEngine.end())
+      return true;
     return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
   };
   for (const language::LoadEntry& load : plan.load) {
@@ -80,6 +139,9 @@ std::string word_that_needs_ours(const FoundComponent& found, const language::Pl
   }
   for (const language::FaultEntry& fault : plan.faults) {
     if (needs_ours(*fault.kind)) return *fault.kind;
+    const bool replaces =
+        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && (*fault.target)->starts_with(found.component));
+    if (replaces && !found.pods.front().has_successors()) return *fault.kind;
   }
   return "";
 }
@@ -104,7 +166,7 @@ std::string setting_of_ours(const FoundComponent& found, const language::Plan& p
   }
   // What may be lost of so many is what the plan is about.
   const auto nodes = static_cast<std::size_t>(*asked->nodes);
-  if (found.component == "vault" || nodes == found.pods.size()) return "";
+  if (found.component == "vault" || nodes == found.pods.size() || fault_of(plan, found.component).empty()) return "";
   return fmt::format("stack.{}.nodes is {}, and theirs has {}", found.component, nodes, found.pods.size());
 }
 
@@ -162,11 +224,14 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
   TeamPlatform team{.file = platform.file.string(), .components = {}, .remarks = {}};
   while (true) {
     const kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(ask));
-    team.components = kubernetes::recognise(inventory);
-    const std::string lacking = missing(team.components);
+    team.components = kubernetes::recognise(inventory, platform.hints());
+    const std::string lacking = missing(team.components, inventory);
     if (lacking.empty()) {
       team.remarks = kubernetes::remarks_on(inventory, team.components);
-      for (FoundComponent& component : team.components) compare_with_ours(component);
+      for (FoundComponent& component : team.components) {
+        compare_with_ours(component);
+        CHAMBER_CHECK(complete(component, *api));
+      }
       return team;
     }
     if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was coming up");
@@ -186,7 +251,18 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
 }
 
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
-  for (const FoundComponent* const found : tested_by(platform, plan)) {
+  const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
+  // A pass would be taken for one of theirs.
+  if (tested.empty()) return "nothing of theirs would be tested by it";
+  for (const FoundComponent& found : platform.components) {
+    const auto count = std::ranges::count(tested, found.component, &FoundComponent::component);
+    if (count > 1)
+      return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
+    const std::string fault = fault_of(plan, found.component);
+    if (count == 0 && !fault.empty())
+      return fmt::format("{} would hurt a {} of ours, and not theirs", fault, found.component);
+  }
+  for (const FoundComponent* const found : tested) {
     if (plan.stack.nodes("metrics") > 0) return fmt::format("metrics needs a {} that chamber set up", found->component);
     if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
       return fmt::format("{} needs a {} that chamber set up", word, found->component);
@@ -194,6 +270,8 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
     if (const std::string setting = setting_of_ours(*found, plan); !setting.empty()) {
       return fmt::format("{}, and their {} is as they configured it", setting, found->component);
     }
+    if (found->component != "postgres") continue;
+    if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
   }
   return "";
 }

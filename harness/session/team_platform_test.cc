@@ -15,12 +15,13 @@ FoundComponent theirs(const std::string& component, std::size_t nodes) {
   return found;
 }
 
-language::Plan plan_of(const std::string& stack, const std::string& load) {
+language::Plan plan_of(const std::string& stack, const std::string& load, const std::string& more = "") {
   const language::PlanRequest request{
       .file = "x.yaml",
       .text = fmt::format("name: x\nabout: A load.\nstack: {}\nload: [{{workload: {}, rate: 5/s}}]\nduration: 10s\n"
                           "checks: [{{availability: {}, at_least: 90%}}]\n",
-                          stack, load, load)};
+                          stack, load, load) +
+              more};
   const auto plan = language::make_plan(request, language::standard_vocabulary());
   EXPECT_TRUE(plan) << plan.error().message();
   return *plan;
@@ -40,7 +41,7 @@ TEST(TeamPlatform, CarriesWhatAsksNothingOfServersThatWeMade) {
   EXPECT_EQ(why_not("{postgres: 3}", "postgres.append"), "");
   EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"),
               testing::HasSubstr("stack.postgres.ttl is 9s, and their postgres is as they configured it"));
-  EXPECT_THAT(why_not("{postgres: 2}", "postgres.append"), testing::HasSubstr("nodes is 2, and theirs has 3"));
+  EXPECT_EQ(why_not("{postgres: 2}", "postgres.append"), "") << "none of them is hurt";
   EXPECT_EQ(why_not("{objectstore: 4, vault: 1}", "objectstore.put_get"), "");
 }
 
@@ -58,6 +59,24 @@ TEST(TeamPlatform, OursStandsBesideTheirsWhereOursNeedIt) {
               ElementsAre("vault", "objectstore"));
   EXPECT_THAT(tested("{postgres: 3}", "postgres.append"), ElementsAre("postgres"));
   EXPECT_THAT(tested("{postgres: {nodes: 3, backups: true}, objectstore: 4}", "postgres.append"), ElementsAre("vault"));
+}
+
+TEST(TeamPlatform, WhatWouldOnlyHurtOursIsNotRun) {
+  TeamPlatform platform;
+  platform.components = {theirs("vault", 3), theirs("postgres", 3)};
+  const auto why = [&](const char* stack, const char* target) {
+    return why_not_on(platform, plan_of(stack, "postgres.append",
+                                        fmt::format("faults: [{{at: 1s, do: kill, target: {}, for: 2s}}]\n", target)));
+  };
+  using testing::HasSubstr;
+  EXPECT_THAT(why("{vault: 3, postgres: 3}", "postgres.primary"), HasSubstr("would hurt a postgres of ours"));
+  EXPECT_THAT(why("{postgres: 3}", "loadbalancer.one"), HasSubstr("what their postgres doesn't have"));
+  EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("`postgres: {failover: 60s}`"));
+  EXPECT_THAT(why("{postgres: 2}", "postgres.primary"), HasSubstr("nodes is 2, and theirs has 3"));
+  platform.components[1].failover_s = 30;
+  EXPECT_EQ(why("{postgres: 3}", "postgres.primary"), "");
+  platform.components[1].replaces_ours = false;
+  EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("nothing of theirs"));
 }
 
 }  // namespace
