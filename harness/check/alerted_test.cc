@@ -50,6 +50,12 @@ TEST_F(AlertedTest, NoneIsAFailure) {
   EXPECT_THAT(result.evidence, ElementsAre(HasSubstr("not told of")));
 }
 
+TEST_F(AlertedTest, NoneIsAskedForAFaultThatWasNotDone) {
+  event(11, EventKind::kFaultNotProved, "kill vault-1", "it still answers");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kInconclusive);
+}
+
 TEST_F(AlertedTest, OneThatIsLateIsAFailure) {
   alert(16, "VaultDown", "vault-1");
   alert(22, "VaultDown", "");
