@@ -153,6 +153,20 @@ bool is_open_anywhere(const fs::path& file) {
   return false;
 }
 
+TEST_F(ChamberTest, ACellWithMoreConnectionsThanUsualCarriesWhoAsksForTheUsual) {
+  const Ended up = chamber({"up", "minimal"});
+  ASSERT_EQ(up.code, 0) << up.err;
+  const std::string cell = up.out.substr(0, up.out.find('\n'));
+  const auto with = [&](const std::string& connections) {
+    return chamber({"run", write("small.yaml", kSmall), "--in", cell, "--set",
+                    "stack={vault: 1, postgres: 1, identity: {nodes: 1, connections: " + connections + "}}"})
+        .err;
+  };
+  EXPECT_THAT(with("10"), HasSubstr("this cell's identity has 20 connections"));
+  EXPECT_THAT(with("3"), HasSubstr("not run: it asks for stack.identity.connections: 3"));
+  EXPECT_EQ(chamber({"down", cell}).code, 0);
+}
+
 TEST_F(ChamberTest, KeepsTwoCellsSideBySide) {
   const std::string scenario = write("small.yaml", kSmall);
   std::vector<std::string> cells;

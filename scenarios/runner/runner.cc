@@ -158,6 +158,14 @@ class Run {
         if (name == "store" || name == "rules" || name == "dashboard") continue;
         if (value.source.is_default() || !made[settings].contains(name)) continue;
         if (made[settings][name] == asked[settings][name]) continue;
+        // Who asks for ZITADEL's own default in place of more spares the processors; fewer are what a plan is about.
+        constexpr int kUsualConnections = 10;
+        if (name == "connections" && asked[settings][name] == kUsualConnections &&
+            made[settings][name] > kUsualConnections) {
+          request_.progress("prepare", fmt::format("this cell's identity has {} connections, where it asks for {}",
+                                                   made[settings][name].dump(), kUsualConnections));
+          continue;
+        }
         return fail(ErrorKind::kHarness,
                     "not run: it asks for stack.{}.{}: {}, and this cell was made with another; `chamber run` without "
                     "--in makes one that has it",
