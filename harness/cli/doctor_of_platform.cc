@@ -8,6 +8,7 @@
 #include "harness/cli/commands.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
+#include "harness/session/platform_fit.h"
 #include "harness/session/progress.h"
 #include "harness/session/team_platform.h"
 #include "scenarios/language/catalogue.h"

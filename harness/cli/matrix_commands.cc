@@ -117,10 +117,11 @@ Result<ShardOf> shard_of(const std::string& text) {
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common) {
   language::PlanRequest request = CHAMBER_TRY(catalogue.request(test.arguments.front()));
   std::string on = kLocal;
-  for (std::size_t i = 1; i + 1 < test.arguments.size(); i += 2) {
+  for (std::size_t i = 1; i + 1 < test.arguments.size(); ++i) {
     if (test.arguments[i] == "--set") request.overrides.push_back(test.arguments[i + 1]);
     if (test.arguments[i] == "--on") on = test.arguments[i + 1];
   }
+  if (test.is_broken()) request.variant = language::Variant::kBroken;
   const auto plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
   CHAMBER_CHECK(require_possible(on, plan));
   return require_machine(on, CHAMBER_TRY(language::cell_stack(plan)), common.servers);

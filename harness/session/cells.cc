@@ -14,6 +14,8 @@
 #include "harness/process/memory_group.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/cell_host.h"
+#include "harness/session/foreseen_platform.h"
+#include "harness/session/platform_fit.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/cell_stack.h"
 #include "scenarios/language/plan.h"
@@ -145,6 +147,10 @@ Result<void> require_possible(const std::string& on, const language::Plan& plan)
   if (why_not.empty() && substrate == kKind && holds_packets_back(plan)) {
     const auto held = kind::packets_can_be_held();
     if (!held && held.error().kind() != ErrorKind::kUnavailable) why_not = held.error().message();
+  }
+  if (why_not.empty() && kubernetes::names_platform(on)) {
+    why_not =
+        why_not_on(foresee(CHAMBER_TRY(kubernetes::read_platform(on)), servers::Surroundings::of_process()), plan);
   }
   if (why_not.empty()) return {};
   return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *plan.name, on, why_not);

@@ -11,6 +11,7 @@
 #include "harness/session/cell_client.h"
 #include "harness/session/cell_host.h"
 #include "harness/session/cells.h"
+#include "harness/session/platform_fit.h"
 #include "harness/session/team_platform.h"
 #include "harness/session/wire_format.h"
 
@@ -44,10 +45,12 @@ class KindCell final : public OwnedCell {
   KindCell(const KindCell&) = delete;
   KindCell& operator=(const KindCell&) = delete;
 
-  Result<void> create(int kubernetes_nodes, const CellEvent& on_event) {
+  Result<void> create(int kubernetes_nodes, bool for_others, const CellEvent& on_event) {
     nodes_ = kubernetes_nodes;
-    ports_ =
-        CHAMBER_TRY(keep({{"do", "create"}, {"images", images_.to_json()}, {"nodes", nodes_}}, on_event)).at("ports");
+    ports_ = CHAMBER_TRY(
+                 keep({{"do", "create"}, {"images", images_.to_json()}, {"nodes", nodes_}, {"for_others", for_others}},
+                      on_event))
+                 .at("ports");
     return connect();
   }
 
@@ -59,7 +62,7 @@ class KindCell final : public OwnedCell {
     on_event(stage("their pods", "started", Duration{}));
     platform_ = CHAMBER_TRY(find_platform(platform, kubeconfig, Deadline::in(kTheirPods)));
     on_event(stage("their pods", "done", now() - since));
-    return remember(*platform_, folder_.path());
+    return {};
   }
 
   Result<json> open(const Stack& asked, const std::map<std::string, fs::path>&) override {
@@ -70,7 +73,10 @@ class KindCell final : public OwnedCell {
                  {"stack", to_json(stack)},
                  {"images", images_.to_json()},
                  {"ports", ports_}};
-    if (platform_) request["found"] = document::write_json(document::many(found_shape()), platform_->components);
+    if (platform_) {
+      request["found"] = document::write_json(document::many(found_shape()), platform_->components);
+      CHAMBER_CHECK(remember(as_in_cell(*platform_, stack), folder_.path()));
+    }
     return connection_->command(request, {}, {folder_.lock_fd()});
   }
   [[nodiscard]] const TeamPlatform* platform() const override { return platform_ ? &*platform_ : nullptr; }
@@ -173,8 +179,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   spawn.inherited = {keeper.lock_fd, keeper.channel_fd};
   Process process = CHAMBER_TRY(Process::spawn(spawn).context("starting the keeper of the cluster"));
   auto cell = std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images);
-  CHAMBER_CHECK(
-      cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes, on_event));
+  CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
+                             platform.has_value(), on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, on_event));
   return cell;
 }

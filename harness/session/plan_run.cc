@@ -13,6 +13,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
+#include "harness/session/platform_fit.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/team_platform.h"
 #include "harness/session/wire_format.h"

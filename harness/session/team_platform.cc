@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <nlohmann/json.hpp>
 
 #include "fixtures/kind/kube_client.h"
@@ -19,7 +18,6 @@
 #include "harness/document/parse.h"
 #include "harness/net/jwt.h"
 #include "harness/session/cell_client.h"
-#include "scenarios/language/cell_stack.h"
 
 namespace chamber {
 namespace {
@@ -94,88 +92,14 @@ std::string missing(const std::vector<FoundComponent>& components, const kuberne
       fmt::join(kubernetes::known_charts(), ", "));
 }
 
-// What asks of their nodes, or of what is behind them, what only those that we made have.
-constexpr std::array kNeedsOurs{
-    "vault.audited",          "vault.static_login",       "vault.database_credentials", "vault.block-audit",
-    "vault.rotate-audit",     "vault.rotate-static-role", "vault.rotate-database-root", "vault.watch-passwords",
-    "vault.restore",          "vault.try-access",         "vault.short-certificates",   "vault.watch-certificates",
-    "objectstore.rotate-keys"};
-
-constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
-                                       "vault.rotate-database-root", "vault.watch-passwords"};
-
-// The first fault that is of this component or role, or is aimed at it; empty: none is.
-std::string fault_of(const language::Plan& plan, const std::string& what) {
-  for (const language::FaultEntry& fault : plan.faults) {
-    const std::string to = fault.parameters.maybe<std::string>("to").value_or(std::nullopt).value_or("");
-    if (fault.kind->starts_with(what) || (fault.target && (*fault.target)->starts_with(what)) || to.starts_with(what)) {
-      return fault.name();
-    }
-  }
-  return "";
-}
-
-std::string why_not_with_database(const FoundComponent& found, const language::Plan& plan) {
-  std::vector<std::string> lacks{"loadbalancer", "dcs"};
-  if (!found.has_patroni) lacks.insert(lacks.end(), {"postgres.sync", "postgres.switchover"});
-  for (const std::string& what : lacks) {
-    const std::string fault = fault_of(plan, what);
-    if (!fault.empty()) return fmt::format("{} needs what their postgres doesn't have", fault);
-  }
-  if (found.has_patroni || found.failover_s > 0 || fault_of(plan, "postgres").empty()) return "";
-  return "nothing tells how long a failover of theirs may take; write `postgres: {failover: 60s}` into the platform "
-         "file";
-}
-
-std::string word_that_needs_ours(const FoundComponent& found, const language::Plan& plan) {
-  const auto needs_ours = [&](const std::string& name) {
-    if (name.starts_with("platform.")) return true;
-    if (found.component == "postgres" && std::ranges::find(kOfDatabaseEngine, name) != kOfDatabaseEngine.end())
-      return true;
-    return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
-  };
-  for (const language::LoadEntry& load : plan.load) {
-    if (needs_ours(*load.workload)) return *load.workload;
-  }
-  for (const language::FaultEntry& fault : plan.faults) {
-    if (needs_ours(*fault.kind)) return *fault.kind;
-    const bool replaces =
-        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && (*fault.target)->starts_with(found.component));
-    if (replaces && !found.pods.front().has_successors()) return *fault.kind;
-  }
-  return "";
-}
-
-// Theirs is as they configured it: what the plan asks of ours must be what it asks of any.
-std::string setting_of_ours(const FoundComponent& found, const language::Plan& plan) {
-  const language::ResolvedComponent* const asked = plan.stack.find(found.component);
-  if (asked == nullptr) return "";
-  const auto differs = [&](const std::string& name, const std::string& text) {
-    if (found.component == "vault") {
-      return (name == "seal" && text != "shamir") || (name == "certificates" && text != "authority") ||
-             (name == "backups" && text == "true");
-    }
-    if (found.component != "postgres") return false;
-    const document::Parameters usual = PostgresSettings::table().write({});
-    const auto* const value = usual.find(name);
-    return value != nullptr && document::to_text(value->value) != text;
-  };
-  for (const auto& [name, value] : asked->settings.all()) {
-    const std::string text = document::to_text(value.value);
-    if (differs(name, text)) return fmt::format("stack.{}.{} is {}", found.component, name, text);
-  }
-  // What may be lost of so many is what the plan is about.
-  const auto nodes = static_cast<std::size_t>(*asked->nodes);
-  if (found.component == "vault" || nodes == found.pods.size() || fault_of(plan, found.component).empty()) return "";
-  return fmt::format("stack.{}.nodes is {}, and theirs has {}", found.component, nodes, found.pods.size());
-}
-
 const document::Shape<TeamPlatform>& team_shape() {
   using T = TeamPlatform;
-  static const document::Shape<T> shape = document::Object<T>("a platform that others made")
-                                              .required("file", &T::file, document::any_text(), "")
-                                              .required("components", &T::components, document::many(found_shape()), "")
-                                              .required("remarks", &T::remarks, document::many(clue_shape()), "");
+  static const document::Shape<T> shape =
+      document::Object<T>("a platform that others made")
+          .required("file", &T::file, document::any_text(), "")
+          .required("components", &T::components, document::many(found_shape()), "")
+          .required("remarks", &T::remarks, document::many(clue_shape()), "")
+          .optional("kubernetes_nodes", &T::kubernetes_nodes, document::count<std::int64_t>(), "");
   return shape;
 }
 
@@ -221,7 +145,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                                    Deadline deadline) {
   const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
   const kubernetes::Ask ask = [&api](const std::string& path) { return api->get(path, Deadline::in(kind::kApiCall)); };
-  TeamPlatform team{.file = platform.file.string(), .components = {}, .remarks = {}};
+  TeamPlatform team{
+      .file = platform.file.string(), .components = {}, .remarks = {}, .kubernetes_nodes = platform.kubernetes_nodes};
   while (true) {
     const kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(ask));
     team.components = kubernetes::recognise(inventory, platform.hints());
@@ -238,42 +163,6 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     if (deadline.expired()) return fail(ErrorKind::kSystem, "{} does not come up: {}", team.file, lacking);
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }
-}
-
-std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan) {
-  std::vector<const FoundComponent*> tested;
-  const auto stack = language::cell_stack(plan);
-  if (!stack) return tested;  // who opens the cell says what is wrong
-  for (const FoundComponent& component : platform.components) {
-    if (takes_place(component, *stack)) tested.push_back(&component);
-  }
-  return tested;
-}
-
-std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
-  const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
-  // A pass would be taken for one of theirs.
-  if (tested.empty()) return "nothing of theirs would be tested by it";
-  for (const FoundComponent& found : platform.components) {
-    const auto count = std::ranges::count(tested, found.component, &FoundComponent::component);
-    if (count > 1)
-      return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
-    const std::string fault = fault_of(plan, found.component);
-    if (count == 0 && !fault.empty())
-      return fmt::format("{} would hurt a {} of ours, and not theirs", fault, found.component);
-  }
-  for (const FoundComponent* const found : tested) {
-    if (plan.stack.nodes("metrics") > 0) return fmt::format("metrics needs a {} that chamber set up", found->component);
-    if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
-      return fmt::format("{} needs a {} that chamber set up", word, found->component);
-    }
-    if (const std::string setting = setting_of_ours(*found, plan); !setting.empty()) {
-      return fmt::format("{}, and their {} is as they configured it", setting, found->component);
-    }
-    if (found->component != "postgres") continue;
-    if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
-  }
-  return "";
 }
 
 }  // namespace chamber

@@ -1,4 +1,4 @@
-// A team's own platform in a cell's cluster: what is put there, what was found, and what follows from it for a run.
+// A team's own platform in a cell's cluster: what is put there, and what was found.
 #pragma once
 
 #include <filesystem>
@@ -11,7 +11,6 @@
 #include "harness/base/clock.h"
 #include "harness/base/result.h"
 #include "harness/cell/found.h"
-#include "scenarios/language/plan.h"
 
 namespace chamber {
 
@@ -19,6 +18,8 @@ struct TeamPlatform {
   std::string file;
   std::vector<FoundComponent> components;
   std::vector<Clue> remarks;
+  std::int64_t kubernetes_nodes = kubernetes::PlatformFile().kubernetes_nodes;
+  bool whole = true;  // false: only foreseen, and more components or nodes may come
 };
 
 // In the folder of a cell with one, for who runs something in it later.
@@ -36,10 +37,5 @@ inline constexpr const char* kPlatformFile = "platform.json";
 // Waits until all that is recognised runs. kSystem with what is lacking, and why, when it doesn't by the deadline.
 [[nodiscard]] Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform,
                                                  const std::filesystem::path& kubeconfig, Deadline deadline);
-
-// Those of its components that the plan tests in place of ours.
-[[nodiscard]] std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan);
-// Why the plan can't be run on it as it is written; empty when it can.
-[[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
 
 }  // namespace chamber

@@ -343,6 +343,32 @@ TEST_F(KindCells, ATeamsOwnVaultIsFoundAndTested) {
   EXPECT_THAT(record, HasSubstr("BACKUP_TOKEN"));
 }
 
+TEST_F(KindCells, AVaultThatItsTeamInitialisedIsUnsealedWithTheirKeys) {
+  std::string manifests = text_of("harness/cli/on_kind/vault_of_others.yaml");
+  manifests.replace(manifests.find("IMAGE"), 5, images_.servers.at("vault").image);
+  std::ofstream(root_ / "vault.yaml") << manifests;
+  const std::string platform = write("platform.yaml", R"yaml(kubernetes: {nodes: 1}
+source:
+  - manifests: vault.yaml
+  - run: >-
+      for try in $(seq 90); do kubectl -n vault exec vault-0 -- vault operator init -address=http://127.0.0.1:8200
+      -key-shares=2 -key-threshold=2 -format=json >init.json && break; sleep 1; done;
+      kubectl -n vault create secret generic keys --from-file=init.json
+)yaml");
+  // Backing off, Kubernetes would keep it away from the third fault.
+  const std::string faults =
+      "faults=[{at: 1s, do: kill, target: vault-2, for: 1s}, {at: 10s, do: kill, target: vault-2, for: 1s}, {at: 19s, "
+      "do: kill, target: vault-2, for: 1s}]";
+  const std::string scenario =
+      write("thrice.yaml",
+            "about: A node is killed again and again.\nstack: {vault: 3}\nload: [{workload: vault.register, rate: "
+            "20/s}]\nduration: 24s\nchecks: [{linearizable: vault.register}]\n");
+  const Ended run = chamber({"run", scenario, "--set", faults, "--on", platform});
+  if (starved(run)) GTEST_SKIP() << run.out;
+  EXPECT_EQ(run.code, 0) << run.err << run.out;
+  EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("its keys are in init.json"));
+}
+
 TEST_F(KindCells, SaysWhatIsMissing) {
   environment_["DOCKER_HOST"] = "unix:///nowhere/docker.sock";
   const Ended no_docker = chamber({"up", "minimal", "--on", "kind"});

@@ -1,7 +1,10 @@
-#include "harness/session/team_platform.h"
+#include "harness/session/platform_fit.h"
 
 #include <gmock/gmock.h>
 
+#include "harness/base/home.h"
+#include "harness/session/foreseen_platform.h"
+#include "scenarios/language/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -77,6 +80,57 @@ TEST(TeamPlatform, WhatWouldOnlyHurtOursIsNotRun) {
   EXPECT_EQ(why("{postgres: 3}", "postgres.primary"), "");
   platform.components[1].replaces_ours = false;
   EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("nothing of theirs"));
+}
+
+TEST(TeamPlatform, ABrokenFormThatWouldLeaveTheirsWholeIsNotRun) {
+  TeamPlatform platform;
+  platform.components = {theirs("vault", 3)};
+  const auto why = [&](const char* set) {
+    auto plan = plan_of("{vault: 3}", "vault.register",
+                        fmt::format("fails_when: {{about: Broken., set: [{}], checks: [availability]}}\n", set));
+    EXPECT_EQ(why_not_on(platform, plan), "");
+    plan.is_broken = true;
+    return why_not_on(platform, plan);
+  };
+  EXPECT_EQ(why("stack.vault.broken=drops_acknowledged_writes"), "");
+  EXPECT_EQ(why("stack.vault.attended=false"), "");
+  EXPECT_THAT(why("stack.vault.nodes=1"), testing::HasSubstr("does not reach their vault"));
+  EXPECT_THAT(why("stack.vault.audited=false"), testing::HasSubstr("does not reach their vault"));
+}
+
+// Of a platform file whose sources are the Vault that tests on Kubernetes have, and `more`.
+TeamPlatform foreseen_with(const std::vector<kubernetes::Source>& more) {
+  kubernetes::PlatformFile file{
+      .file = home_folder() / "harness/cli/on_kind/platform.yaml", .kubernetes_nodes = 1, .sources = {}};
+  file.sources.push_back({{.kind = kubernetes::Source::Kind::kManifests, .what = "vault_of_others.yaml"}, {}});
+  for (const kubernetes::Source& source : more) file.sources.push_back({source, {}});
+  return foresee(file, {});
+}
+
+TEST(TeamPlatform, WhatIsNotRunIsKnownWithoutACluster) {
+  using testing::HasSubstr;
+  const TeamPlatform platform = foreseen_with({});
+  EXPECT_EQ(why_not_on(platform, plan_of("{vault: 3}", "vault.register")), "");
+  EXPECT_THAT(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")), HasSubstr("nothing of theirs"));
+  EXPECT_THAT(why_not_on(platform, plan_of("{vault: 3, kubernetes: {nodes: 3}}", "vault.register")),
+              HasSubstr("write `kubernetes: {nodes: 3}`"));
+}
+
+TEST(TeamPlatform, NothingIsRefusedThatACommandMayYetBring) {
+  const TeamPlatform platform = foreseen_with({{.what = "make database"}});
+  EXPECT_EQ(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")), "");
+  EXPECT_THAT(why_not_on(platform, plan_of("{vault: 3}", "vault.audited")), testing::HasSubstr("needs a vault"));
+}
+
+TEST(TeamPlatform, InACellThatHasOursBesideTheirsOursIsNotTakenForTheirs) {
+  TeamPlatform platform;
+  platform.components = {theirs("postgres", 3)};
+  const auto plan = plan_of("{postgres: 3}", "postgres.append");
+  const auto in_cell = [&](const char* stack) {
+    return why_not_on(as_in_cell(platform, language::cell_stack(plan_of(stack, "postgres.append")).value()), plan);
+  };
+  EXPECT_EQ(in_cell("{postgres: 3}"), "");
+  EXPECT_THAT(in_cell("production"), testing::HasSubstr("nothing of theirs"));
 }
 
 }  // namespace

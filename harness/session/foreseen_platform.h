@@ -1,0 +1,13 @@
+// What a platform file will bring, without a cluster: so that what can't be run there is said before one is made.
+#pragma once
+
+#include "fixtures/servers/surroundings.h"
+#include "harness/session/team_platform.h"
+
+namespace chamber {
+
+// By the team's own `helm template` and `kubectl kustomize`, and its files. What can't be read makes it less than
+// `whole` and is no error: a chart may ask the cluster, and installing says what is wrong in the tool's own words.
+[[nodiscard]] TeamPlatform foresee(const kubernetes::PlatformFile& platform, servers::Surroundings surroundings);
+
+}  // namespace chamber

@@ -1,0 +1,178 @@
+#include "harness/session/platform_fit.h"
+
+#include <algorithm>
+#include <array>
+
+#include "fixtures/broken/breakages.h"
+#include "scenarios/language/cell_stack.h"
+
+namespace chamber {
+namespace {
+
+// What asks of their nodes, or of what is behind them, what only those that we made have.
+constexpr std::array kNeedsOurs{
+    "vault.audited",          "vault.static_login",       "vault.database_credentials", "vault.block-audit",
+    "vault.rotate-audit",     "vault.rotate-static-role", "vault.rotate-database-root", "vault.watch-passwords",
+    "vault.restore",          "vault.try-access",         "vault.short-certificates",   "vault.watch-certificates",
+    "objectstore.rotate-keys"};
+
+constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
+                                       "vault.rotate-database-root", "vault.watch-passwords"};
+
+// The first fault that is of this component or role, or is aimed at it; empty: none is.
+std::string fault_of(const language::Plan& plan, const std::string& what) {
+  for (const language::FaultEntry& fault : plan.faults) {
+    const std::string to = fault.parameters.maybe<std::string>("to").value_or(std::nullopt).value_or("");
+    if (fault.kind->starts_with(what) || (fault.target && (*fault.target)->starts_with(what)) || to.starts_with(what)) {
+      return fault.name();
+    }
+  }
+  return "";
+}
+
+std::string why_not_with_database(const FoundComponent& found, const language::Plan& plan) {
+  std::vector<std::string> lacks{"loadbalancer", "dcs"};
+  if (!found.has_patroni) lacks.insert(lacks.end(), {"postgres.sync", "postgres.switchover"});
+  for (const std::string& what : lacks) {
+    const std::string fault = fault_of(plan, what);
+    if (!fault.empty()) return fmt::format("{} needs what their postgres doesn't have: {}", fault, what);
+  }
+  if (found.has_patroni || found.failover_s > 0 || fault_of(plan, "postgres").empty()) return "";
+  return "nothing tells how long a failover of theirs may take; write `postgres: {failover: 60s}` into the platform "
+         "file";
+}
+
+std::string word_that_needs_ours(const FoundComponent& found, const language::Plan& plan) {
+  const auto needs_ours = [&](const std::string& name) {
+    if (name.starts_with("platform.")) return true;
+    if (found.component == "postgres" && std::ranges::find(kOfDatabaseEngine, name) != kOfDatabaseEngine.end())
+      return true;
+    return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
+  };
+  for (const language::LoadEntry& load : plan.load) {
+    if (needs_ours(*load.workload)) return *load.workload;
+  }
+  for (const language::FaultEntry& fault : plan.faults) {
+    if (needs_ours(*fault.kind)) return *fault.kind;
+    const bool replaces =
+        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && (*fault.target)->starts_with(found.component));
+    if (replaces && !found.pods.front().has_successors()) return *fault.kind;
+  }
+  return "";
+}
+
+// Theirs is as they configured it: what the plan asks of ours must be what it asks of any.
+std::string setting_of_ours(const FoundComponent& found, const language::Plan& plan) {
+  const language::ResolvedComponent* const asked = plan.stack.find(found.component);
+  if (asked == nullptr) return "";
+  const auto differs = [&](const std::string& name, const std::string& text) {
+    if (found.component == "vault") {
+      return (name == "seal" && text != "shamir") || (name == "certificates" && text != "authority") ||
+             (name == "backups" && text == "true");
+    }
+    if (found.component != "postgres") return false;
+    const document::Parameters usual = PostgresSettings::table().write({});
+    const auto* const value = usual.find(name);
+    return value != nullptr && document::to_text(value->value) != text;
+  };
+  for (const auto& [name, value] : asked->settings.all()) {
+    const std::string text = document::to_text(value.value);
+    if (differs(name, text)) return fmt::format("stack.{}.{} is {}", found.component, name, text);
+  }
+  return "";
+}
+
+// What may be lost of so many is what the plan is about.
+std::string other_number(const FoundComponent& found, const language::Plan& plan) {
+  const auto nodes = static_cast<std::size_t>(plan.stack.nodes(found.component));
+  if (found.component == "vault" || nodes == found.pods.size() || fault_of(plan, found.component).empty()) return "";
+  return fmt::format("stack.{0}.nodes is {1}, and theirs has {2}; `--set stack.{0}.nodes={2}` runs it with these",
+                     found.component, nodes, found.pods.size());
+}
+
+// Whether what a broken form sets would leave theirs as it is: nothing would be broken, and the checks blamed.
+bool misses_theirs(const FoundComponent& found, const std::string& assignment) {
+  if (found.component == "postgres" && assignment.starts_with("stack.loadbalancer.")) return true;
+  const std::string start = "stack." + found.component + ".";
+  if (!assignment.starts_with(start)) return false;
+  const std::size_t is = assignment.find('=');
+  const std::string key = assignment.substr(start.size(), is - start.size());
+  const std::string value = assignment.substr(is + 1);
+  if (key == "nodes") return value != std::to_string(found.pods.size());
+  if (key == "broken") {
+    const Breakage* const breakage = find_breakage(found.component, value);
+    return breakage != nullptr && breakage->by == BrokenBy::kConfiguration;
+  }
+  // The harness does these itself, by Vault's API.
+  if (key == "threshold" || key == "shares") return !found.login.secret.empty();
+  return key != "attended" && key != "root_revoked";
+}
+
+std::string why_not_broken(const FoundComponent& found, const language::Plan& plan) {
+  if (!plan.is_broken || !plan.fails_when) return "";
+  for (const std::string& assignment : *plan.fails_when->set) {
+    if (!misses_theirs(found, assignment)) continue;
+    return fmt::format(
+        "its broken form sets {}, which does not reach their {}; make that mistake in their values, and run it without "
+        "--broken",
+        assignment, found.component);
+  }
+  return "";
+}
+
+// A pass would be taken for one of theirs.
+std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
+                           const language::Plan& plan) {
+  if (tested.empty()) return "nothing of theirs would be tested by it";
+  for (const FoundComponent& found : platform.components) {
+    const auto count = std::ranges::count(tested, found.component, &FoundComponent::component);
+    if (count > 1)
+      return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
+    const std::string fault = fault_of(plan, found.component);
+    if (count == 0 && !fault.empty())
+      return fmt::format("{} would hurt a {} of ours, and not theirs", fault, found.component);
+  }
+  return "";
+}
+
+}  // namespace
+
+TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
+  for (FoundComponent& component : platform.components) component.replaces_ours = takes_place(component, stack);
+  return platform;
+}
+
+std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan) {
+  std::vector<const FoundComponent*> tested;
+  const auto stack = language::cell_stack(plan);
+  if (!stack) return tested;  // who opens the cell says what is wrong
+  for (const FoundComponent& component : platform.components) {
+    if (takes_place(component, *stack)) tested.push_back(&component);
+  }
+  return tested;
+}
+
+std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
+  if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
+    return fmt::format("it takes more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` into the platform file",
+                       *plan.stack.kubernetes_nodes);
+  }
+  const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
+  if (std::string why = why_not_theirs(platform, tested, plan); platform.whole && !why.empty()) return why;
+  for (const FoundComponent* const found : tested) {
+    if (plan.stack.nodes("metrics") > 0) return fmt::format("metrics needs a {} that chamber set up", found->component);
+    if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
+      return fmt::format("{} needs a {} that chamber set up", word, found->component);
+    }
+    if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
+    if (const std::string setting = setting_of_ours(*found, plan); !setting.empty()) {
+      return fmt::format("{}, and their {} is as they configured it", setting, found->component);
+    }
+    if (std::string why = other_number(*found, plan); platform.whole && !why.empty()) return why;
+    if (found->component != "postgres") continue;
+    if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
+  }
+  return "";
+}
+
+}  // namespace chamber
