@@ -260,8 +260,9 @@ TEST_F(KindCells, APodMayTalkToThoseItNeedsAndToNobodyElse) {
       for (const auto& [name, number] : doors) {
         const std::string door = fmt::format("{}-0 {}", to, number);
         script += fmt::format("(busybox nc -w 2 {0} -e true && echo {0}) & ", door);
+        const auto way = std::tie(from, to, name);
         const bool is_needed = std::any_of(kind::flows().begin(), kind::flows().end(), [&](const kind::Flow& flow) {
-          return flow.from == from && flow.to == to && flow.port == name;
+          return std::tie(flow.from, flow.to, flow.port) == way;
         });
         if (is_needed) needed.insert(door);
       }
