@@ -63,11 +63,7 @@ Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
     if (!pod.label.first.empty()) continue;
     pod.label = {kGivenLabel, pod.name};
     const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
-    CHAMBER_TRY(api.call({.method = "PATCH",
-                          .target = space + "/pods/" + pod.name,
-                          .headers = {{"Content-Type", "application/merge-patch+json"}},
-                          .body = patch.dump()},
-                         deadline));
+    CHAMBER_TRY(api.call(kind::merge_patch(space + "/pods/" + pod.name, patch), deadline));
   }
   if (found.tls.secret.empty()) return {};
   const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
