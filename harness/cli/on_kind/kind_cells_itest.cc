@@ -348,6 +348,7 @@ TEST_F(KindCells, AVaultThatItsTeamInitialisedIsUnsealedWithTheirKeys) {
   std::string manifests = text_of("harness/cli/on_kind/vault_of_others.yaml");
   manifests.replace(manifests.find("IMAGE"), 5, images_.servers.at("vault").image);
   std::ofstream(root_ / "vault.yaml") << manifests;
+  // As a team's script does: nothing in Kubernetes says that Vault listens, so init is tried until it is taken.
   const std::string platform = write("platform.yaml", R"yaml(kubernetes: {nodes: 1}
 source:
   - manifests: vault.yaml
@@ -365,9 +366,9 @@ source:
             "about: A node is killed again and again.\nstack: {vault: 3}\nload: [{workload: vault.register, rate: "
             "20/s}]\nduration: 24s\nchecks: [{linearizable: vault.register}]\n");
   const Ended run = chamber({"run", scenario, "--set", faults, "--on", platform});
+  EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("its keys are in init.json"));
   if (starved(run)) GTEST_SKIP() << run.out;
   EXPECT_EQ(run.code, 0) << run.err << run.out;
-  EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("its keys are in init.json"));
 }
 
 TEST_F(KindCells, SaysWhatIsMissing) {
