@@ -45,7 +45,8 @@ class Excuses {
       : history_(history),
         starved_(starved_windows(history)),
         shared_(shared_processors(history)),
-        crowded_(crowded_time(history)) {}
+        crowded_(crowded_time(history)),
+        no_server_(history) {}
 
   void consider(const Check& check, CheckResult& result) {
     if (!check.judges_time || result.judgement != Judgement::kFail) return;
@@ -65,7 +66,8 @@ class Excuses {
       return;
     }
     if (!crowded_.empty() && !check.at_fixed_times &&
-        excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time), kCrowd)) {
+        excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time, no_server_),
+                kCrowd)) {
       result.summary += "; but that can be the machine, which has too few processors for this stack";
     }
   }
@@ -111,6 +113,7 @@ class Excuses {
   const std::vector<Window> starved_;
   const std::vector<SlowStretch> shared_;
   const std::vector<Window> crowded_;
+  const NoServer no_server_;         // not for starved time, in which the harness may have ended a fault late
   std::optional<FreeClients> free_;  // once a check of time has failed
   std::vector<std::string> excused_;
 };

@@ -5,6 +5,7 @@
 
 #include "harness/check/availability.h"
 #include "harness/check/latency.h"
+#include "harness/check/no_server.h"
 #include "harness/check/outage.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/test_histories.h"
@@ -78,6 +79,28 @@ TEST(SharedProcessors, WhatWasNotServedInACrowdIsInconclusive) {
   EXPECT_EQ(crowded.overall, Judgement::kInconclusive);
   EXPECT_THAT(crowded.results[2].summary, HasSubstr("too few processors for this stack"));
   EXPECT_EQ(judged("3").overall, Judgement::kFail);
+}
+
+TEST(SharedProcessors, NoCrowdExplainsWhatHadNoServer) {
+  const std::vector<Check> checks{
+      {.name = "availability w",
+       .run = [](const History& h) { return check_availability(h, {.workload = "w", .at_least = 0.999}); },
+       .judges_time = true}};
+  const auto judged = [&](const std::string& workload, std::int64_t from, Function function = Function::kWrite) {
+    HistoryBuilder builder = steady_taking(20);
+    builder.add("other", 8, Function::kWrite, 0, 1, 0, 20);
+    for (std::int64_t at = 4000; at < 5000; at += 50) builder.add("w", 7, function, 0, 1, at, at + 20, Outcome::kFail);
+    share(builder, "10");
+    builder.event(from, EventKind::kNote, std::string(kNoServerFor) + workload, "kill a, b");
+    builder.event(from + 1, EventKind::kFaultUndo, "delay c", "");
+    builder.event(from + 1000, EventKind::kFaultUndo, "kill a, b", "");
+    return run_checks(builder.history(), checks).overall;
+  };
+  EXPECT_EQ(judged("w", 4000), Judgement::kFail);
+  EXPECT_EQ(judged("other", 4000), Judgement::kInconclusive);
+  EXPECT_EQ(judged("w", 3000), Judgement::kInconclusive) << "a server that starts needs processors";
+  EXPECT_EQ(judged("w", 5000), Judgement::kInconclusive);
+  EXPECT_EQ(judged("w", 4000, Function::kUse), Judgement::kInconclusive);
 }
 
 TEST(SharedProcessors, SlicesAreReadAsTheyWereWritten) {

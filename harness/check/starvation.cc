@@ -62,12 +62,14 @@ std::vector<Window> starved_windows(const History& history) {
   return merged;
 }
 
-History without_starved_time(const History& history, const std::vector<Window>& starved, std::string_view error) {
+History without_starved_time(const History& history, const std::vector<Window>& starved, std::string_view error,
+                             const NoServer& no_server) {
   std::vector<SlowStretch> still;
   for (const Window& window : starved) still.push_back({window.from, window.to, 0});
   History calm = history;
   std::erase_if(calm.operations, [&](const Operation& operation) {
     if (served(history, operation) || !(error.empty() || error_class(history, operation) == error)) return false;
+    if (no_server.throughout(operation)) return false;
     return explains(starved, operation.intended, std::min(operation.end, history.complete_until));
   });
   SlowClock(std::move(still)).apply(calm);

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/check/no_server.h"
 #include "harness/check/verdict.h"
 #include "harness/check/windows.h"
 
@@ -25,9 +26,9 @@ inline constexpr std::string_view kStarvedBegins = "begins";
 
 // The history by that clock: every moment is earlier by the starved time before it. Left out are operations that were
 // not served and of whose time at least a quarter was starved, or in the half second after it: their time-outs ran on.
-// Of these with `error` only those that have this class of error.
+// Of these with `error` only those that have this class of error, and none that had no server.
 [[nodiscard]] History without_starved_time(const History& history, const std::vector<Window>& starved,
-                                           std::string_view error = {});
+                                           std::string_view error = {}, const NoServer& no_server = {});
 
 // How much there was, for "harness in time". Judged as a pass; run_checks() makes it inconclusive when it mattered.
 [[nodiscard]] CheckResult starvation_facts(const History& history, const std::vector<Window>& starved);

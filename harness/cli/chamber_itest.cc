@@ -5,6 +5,7 @@
 
 #include "harness/base/test_capability.h"
 #include "harness/cli/test_program.h"
+#include "harness/history/reader.h"
 
 namespace chamber::test {
 namespace {
@@ -94,6 +95,28 @@ TEST_F(ChamberTest, IsInconclusiveWhenTheLeaderIsNotHit) {
   const Ended ended = run_short({"--set", "faults[0].target=vault.standby.one"});
   EXPECT_EQ(ended.code, 4) << ended.out << ended.err;
   EXPECT_EQ(check_of(json_of(only_folder() / "verdict.json"), "roles_changed").at("judgement"), "inconclusive");
+}
+
+TEST_F(ChamberTest, NotesWhenALoadHasNoServerAtAll) {
+  const std::string scenario = write("none.yaml", R"(about: One node stands still, then all do, then all are gone.
+stack: {vault: 3}
+load: [{workload: vault.register, rate: 20/s}]
+faults:
+  - {at: 1s, do: pause, target: vault-2, for: 1s}
+  - {at: 3s, do: pause, target: vault.all, for: 1s}
+  - {at: 5s, do: kill, target: vault.all, for: 2s}
+duration: 8s
+checks: [{availability: vault.register, at_least: 95%}]
+)");
+  const Ended run = chamber({"run", scenario, "--out", root_ / "none"});
+  EXPECT_NE(run.code, 0);
+  const auto history = load_history(root_ / "none/history.bin");
+  ASSERT_TRUE(history) << run.err;
+  std::vector<std::string> faults;
+  for (const Event& event : history->events) {
+    if (event.subject == "no server for vault.register") faults.push_back(event.detail);
+  }
+  EXPECT_THAT(faults, testing::ElementsAre("pause vault-0, vault-1, vault-2", "kill vault-0, vault-1, vault-2"));
 }
 
 TEST_F(ChamberTest, EndsTidilyWhenItIsInterrupted) {

@@ -13,6 +13,7 @@
 #include "fixtures/identity/identity.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
+#include "harness/check/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/language/cell_stack.h"
 #include "scenarios/runner/broken_parts.h"
@@ -115,6 +116,24 @@ std::vector<std::string> leaders_last(Platform& platform, std::vector<std::strin
                           [&](const std::string& node) { return std::ranges::find(*leaders, node) == leaders->end(); });
   }
   return nodes;
+}
+
+// Those loads, by name, of whose component the fault leaves no server running.
+std::vector<std::string> loads_without_server(const RunRequest& request, const language::FaultEntry& fault,
+                                              const std::vector<std::string>& hurt) {
+  const bool stops_node = *fault.kind == "kill" || *fault.kind == "lose_power" ||
+                          (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
+  if (!stops_node) return {};
+  std::map<std::string, std::size_t> left;  // by component
+  for (const NodeSpec& node : request.platform.substrate().nodes()) {
+    left[node.component] += std::ranges::find(hurt, node.name) == hurt.end() ? 1U : 0U;
+  }
+  std::vector<std::string> loads;
+  for (const language::LoadEntry& load : request.plan.load) {
+    const auto own = left.find(load.workload->substr(0, load.workload->find('.')));
+    if (own != left.end() && own->second == 0) loads.push_back(*load.name());
+  }
+  return loads;
 }
 
 // Claims to hurt and doesn't: its proof must fail.
@@ -320,6 +339,11 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   if (proof) outcome.proof = *proof;
   recorder_.event(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, subject,
                   proof ? *proof : proof.error().message());
+  if (proof) {
+    for (const std::string& load : loads_without_server(request_, entry, nodes)) {
+      recorder_.event(EventKind::kNote, std::string(kNoServerFor) + load, subject);
+    }
+  }
   tell(fmt::format("{}: {}", subject, proof ? *proof : "not proven: " + proof.error().message()));
   static_cast<void>(sleep_until(begin_ + entry.end(), request_.stop));  // a stop ends the fault now
   recorder_.event(EventKind::kFaultUndo, subject, "");
