@@ -41,6 +41,7 @@ Fitted Fitter::in_numbers(const language::Plan& plan, Fitted fitted) const {
     fitted.components.insert(component.name);
   }
   fitted.bring_up_s = kBringUpSeconds + kBringUpSecondsPerNode * nodes;
+  fitted.load_s = seconds(*plan.duration);
   fitted.estimate.seconds = fitted.bring_up_s + seconds(*plan.duration) + seconds(*plan.settle) + kJudgeSeconds;
   fitted.estimate.memory_mib = kMemoryMib + kMemoryMibPerNode * nodes;
   // Twice the load: a machine at its limit drains what it queued behind it.

@@ -22,6 +22,7 @@ struct Fitted {
   std::set<std::string> components;
   Estimate estimate;      // on the local substrate, of the complete run
   double bring_up_s = 0;  // the part of it until the stack is ready
+  double load_s = 0;      // and that under load
   double limit_s = 0;
 };
 

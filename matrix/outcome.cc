@@ -164,6 +164,12 @@ std::string contradiction_in(const nlohmann::json& result) {
 
 }  // namespace
 
+std::optional<std::string> why_not_run(std::string_view message) {
+  constexpr std::string_view kStart = "not run: ";
+  if (!message.starts_with(kStart)) return std::nullopt;
+  return std::string(message.substr(kStart.size()));
+}
+
 std::string without_numbers(std::string_view text) {
   std::string out;
   for (const char c : text) {

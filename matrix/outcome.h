@@ -22,6 +22,9 @@ struct Ended {
 // Fills status, why, cause, evidence and facts.
 [[nodiscard]] Attempt attempt_of(const Ended& ended);
 
+// What follows "not run: " in a message of the harness; none when it is another.
+[[nodiscard]] std::optional<std::string> why_not_run(std::string_view message);
+
 // A run's result (chamber-result/1) on its own, as the gate takes it too. kInput when it can't be read.
 [[nodiscard]] Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name);
 

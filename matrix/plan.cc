@@ -26,6 +26,15 @@ constexpr std::string_view kVersionAxis = "version.";
 constexpr double kKindSeconds = 90;  // a cluster comes first
 constexpr double kKindMemoryMib = 1500;
 constexpr double kKindLimitSeconds = 600;
+// How much a team's configuration stretches a scenario is known when it runs; the slowest Vault does so 8.5 times.
+constexpr double kMostStretch = 10;
+
+// What can be one part of a folder's name.
+std::string as_name(std::string value) {
+  std::ranges::replace_if(
+      value, [](char c) { return c == '/' || c == '.'; }, '-');
+  return value;
+}
 
 class Planner {
  public:
@@ -250,9 +259,7 @@ class Planner {
       if (values[i] == kPinned || values[i] == kHealthy) continue;
       std::string text = values[i];
       if (i + 1 == values.size()) text = short_name(text);
-      std::replace_if(
-          text.begin(), text.end(), [](char c) { return c == '/' || c == '.'; }, '-');
-      id += (id.empty() ? "" : ".") + text;
+      id += (id.empty() ? "" : ".") + as_name(text);
     }
     return id;
   }
@@ -292,6 +299,7 @@ class Planner {
       test.estimate.seconds += kKindSeconds;
       test.estimate.memory_mib += kKindMemoryMib;
       test.limit_s += kKindLimitSeconds;
+      if (kubernetes::names_platform(value)) test.limit_s += kMostStretch * fitted.load_s;
     }
     if (name == "phase" && value != kComplete) {
       test.arguments.insert(test.arguments.end(), {"--until", value});
@@ -309,7 +317,7 @@ class Planner {
     for (Case& test : plan.cases) {
       const bool is_whole = test.values[axis("phase")] == kComplete && !test.is_broken() && !test.cannot;
       const auto stack = digests_.stack_of(test);
-      if (is_whole && stack) by_stack[*stack + "-" + test.values[axis("substrate")]].push_back(&test);
+      if (is_whole && stack) by_stack[*stack + "-" + as_name(test.values[axis("substrate")])].push_back(&test);
     }
     for (const auto& [name, cases] : by_stack) {
       if (cases.size() == 1) continue;

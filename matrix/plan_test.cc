@@ -388,6 +388,16 @@ TEST_F(MatrixPlan, CasesWithOneStackMayShareACell) {
   EXPECT_EQ(plan_from_json(to_json(made).dump(), "plan.json")->digest(), made.digest());
 }
 
+TEST_F(MatrixPlan, ATeamsPlatformMayBeInAFolderAndSlowerThanOurs) {
+  write("failover", "vault-paused", "{vault: 3}", "vault.register", "vault.standby", "pause");
+  const Plan made = good(std::string(kHead) +
+                         "axes: {environment: [as-written], configuration: [minimal], scenario: ['*'],\n"
+                         "  substrate: [kind, deploy/p.yaml]}\nrun: {share_cells: true}\n");
+  const Case theirs = test(made, "as-written.minimal.deploy-p-yaml.complete.vault-killed");
+  EXPECT_THAT(theirs.shares.value_or(""), testing::EndsWith("-deploy-p-yaml")) << "it names a folder";
+  EXPECT_GT(theirs.limit_s, test(made, "as-written.minimal.kind.complete.vault-killed").limit_s);
+}
+
 TEST_F(MatrixPlan, CanBeNarrowedAndRepeated) {
   Plan made = good(std::string(kHead) + kAxes);
   ASSERT_TRUE(keep_only(made, {{"scenario", {"failover/*", "steady"}}, {"environment", {"production"}}}));

@@ -88,7 +88,7 @@ class Runner {
     std::optional<std::string> why = test.cannot;
     if (!why && options_.cannot) why = options_.cannot(test);
     if (why) {
-      give_up(state, *why);
+      give_up(state, why_not_run(*why).value_or(*why));
     } else if (!test.shares) {
       scheduler_.add(job_of(index));
     } else if (const auto [job, is_first] = shared.try_emplace(*test.shares, job_of(index)); !is_first) {
@@ -273,6 +273,12 @@ class Runner {
     }
     const auto limit = child.over_limit() ? std::optional(test.limit_s) : std::nullopt;
     Attempt attempt = attempt_of({gone.folder, child.log(), exit, limit, test.is_broken()});
+    // What a platform can't carry may be known only once it is installed. That is no attempt, and another is of no use.
+    if (const auto why = why_not_run(attempt.why); why && attempt.status == Status::kError) {
+      give_up(state, *why);
+      watcher_.ended(result(gone.test));
+      return {};
+    }
     attempt.number = gone.attempt;
     attempt.started = gone.started;
     attempt.seconds = child.seconds_so_far();

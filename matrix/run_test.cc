@@ -87,6 +87,7 @@ case $what in
   doubt) finish inconclusive 4 ;;
   loses) if [ -e "$here/second-$id" ]; then finish pass 0; fi; : > "$here/second-$id"; finish loses 1 ;;
   broken) echo 'chamber: the disk is full' >&2; exit 3 ;;
+  unfit) echo 'chamber: not run: theirs has 2 nodes' >&2; exit 3 ;;
   lies) finish fail 0 ;;
   flaky) if [ -e "$here/second-$id" ]; then finish pass 0; fi; : > "$here/second-$id"; finish fail 1 ;;
   slow) exec sleep 60 ;;
@@ -311,6 +312,17 @@ TEST_F(MatrixRun, RunsByPriorityThenTheLongestFirst) {
   with.jobs = 1;
   static_cast<void>(go(with));
   EXPECT_THAT(watcher_.order, ElementsAre("urgent", "long", "short"));
+}
+
+TEST_F(MatrixRun, WhatARunFindsItCantCarryIsNotRunAndNotTriedAgain) {
+  add("a", "unfit");
+  plan_.retries = 2;
+  const MatrixResult result = go(options());
+  EXPECT_EQ(result.cases.at(0).status, Status::kNotRun);
+  EXPECT_EQ(result.cases.at(0).why, "theirs has 2 nodes");
+  EXPECT_NE(result.exit_code(), 0);
+  EXPECT_THAT(ran(), ElementsAre("a"));
+  EXPECT_TRUE(matrix_result_from_json(to_json(result), "result.json"));
 }
 
 TEST_F(MatrixRun, ShardsMergeIntoTheWhole) {

@@ -114,7 +114,8 @@ Result<ShardOf> shard_of(const std::string& text) {
 }
 
 // Whether this machine has what a case needs, asked as `chamber run` would ask, without starting anything.
-Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common) {
+Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
+                       ForeseenPlatforms& foreseen) {
   language::PlanRequest request = CHAMBER_TRY(catalogue.request(test.arguments.front()));
   std::string on = kLocal;
   for (std::size_t i = 1; i + 1 < test.arguments.size(); ++i) {
@@ -123,7 +124,7 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
   }
   if (test.is_broken()) request.variant = language::Variant::kBroken;
   const auto plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
-  CHAMBER_CHECK(require_possible(on, plan));
+  CHAMBER_CHECK(require_possible(on, plan, foreseen));
   return require_machine(on, CHAMBER_TRY(language::cell_stack(plan)), common.servers);
 }
 
@@ -215,10 +216,11 @@ Result<int> run(const MatrixOptions& options) {
                              .cannot = {}};
   running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
   if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  ForeseenPlatforms foreseen;
   if (options.runner.empty()) {
     // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
     running.cannot = [&](const matrix::Case& test) -> std::optional<std::string> {
-      const auto carried = can_carry(test, catalogue, options.common);
+      const auto carried = can_carry(test, catalogue, options.common, foreseen);
       return carried ? std::nullopt : std::optional(first_line(carried.error().message()));
     };
   }

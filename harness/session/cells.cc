@@ -127,6 +127,11 @@ Result<void> require_substrate(const std::string& on) {
 }
 
 Result<void> require_possible(const std::string& on, const language::Plan& plan) {
+  ForeseenPlatforms foreseen;
+  return require_possible(on, plan, foreseen);
+}
+
+Result<void> require_possible(const std::string& on, const language::Plan& plan, ForeseenPlatforms& foreseen) {
   CHAMBER_CHECK(require_substrate(on));
   const std::string substrate = substrate_for(on);
   std::string why_not = language::why_not_on(*find_substrate(substrate), plan);
@@ -149,8 +154,10 @@ Result<void> require_possible(const std::string& on, const language::Plan& plan)
     if (!held && held.error().kind() != ErrorKind::kUnavailable) why_not = held.error().message();
   }
   if (why_not.empty() && kubernetes::names_platform(on)) {
-    why_not =
-        why_not_on(foresee(CHAMBER_TRY(kubernetes::read_platform(on)), servers::Surroundings::of_process()), plan);
+    if (!foreseen.contains(on)) {
+      foreseen.emplace(on, foresee(CHAMBER_TRY(kubernetes::read_platform(on)), servers::Surroundings::of_process()));
+    }
+    why_not = why_not_on(foreseen.at(on), plan);
   }
   if (why_not.empty()) return {};
   return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *plan.name, on, why_not);

@@ -10,6 +10,7 @@
 #include "harness/base/result.h"
 #include "harness/cell/stack.h"
 #include "harness/cell/substrates.h"
+#include "harness/session/team_platform.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {
@@ -38,6 +39,9 @@ Result<void> require_substrate(const std::string& on);
 
 // kHarness, "not run: …", when the plan asks for what the substrate can't do; asked before anything is made.
 Result<void> require_possible(const std::string& on, const language::Plan& plan);
+// For many plans: the charts of a platform file are rendered once.
+using ForeseenPlatforms = std::map<std::string, TeamPlatform>;
+Result<void> require_possible(const std::string& on, const language::Plan& plan, ForeseenPlatforms& foreseen);
 
 // Every server that the stack needs has an image; otherwise kInput.
 Result<void> require_images(const Stack& stack, const kind::ImageCatalogue& images);

@@ -77,7 +77,10 @@ std::string setting_of_ours(const FoundComponent& found, const language::Plan& p
   };
   for (const auto& [name, value] : asked->settings.all()) {
     const std::string text = document::to_text(value.value);
-    if (differs(name, text)) return fmt::format("stack.{}.{} is {}", found.component, name, text);
+    if (!differs(name, text)) continue;
+    const bool is_set = value.source.text().starts_with("--set");
+    return fmt::format("stack.{0}.{1} is {2}, and their {0} is as they configured it{3}", found.component, name, text,
+                       is_set ? "; leave that --set out, or in a matrix take `environment: [as-written]`" : "");
   }
   return "";
 }
@@ -130,7 +133,7 @@ std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const
       return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
     const std::string fault = fault_of(plan, found.component);
     if (count == 0 && !fault.empty())
-      return fmt::format("{} would hurt a {} of ours, and not theirs", fault, found.component);
+      return fmt::format("{} would hurt our {}, and not theirs", fault, found.component);
   }
   return "";
 }
@@ -160,14 +163,13 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
   if (std::string why = why_not_theirs(platform, tested, plan); platform.whole && !why.empty()) return why;
   for (const FoundComponent* const found : tested) {
-    if (plan.stack.nodes("metrics") > 0) return fmt::format("metrics needs a {} that chamber set up", found->component);
+    if (plan.stack.nodes("metrics") > 0)
+      return fmt::format("metrics needs the {} that chamber sets up", found->component);
     if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
-      return fmt::format("{} needs a {} that chamber set up", word, found->component);
+      return fmt::format("{} needs the {} that chamber sets up", word, found->component);
     }
     if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
-    if (const std::string setting = setting_of_ours(*found, plan); !setting.empty()) {
-      return fmt::format("{}, and their {} is as they configured it", setting, found->component);
-    }
+    if (std::string why = setting_of_ours(*found, plan); !why.empty()) return why;
     if (std::string why = other_number(*found, plan); platform.whole && !why.empty()) return why;
     if (found->component != "postgres") continue;
     if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;

@@ -38,7 +38,7 @@ std::string why_not(const std::string& stack, const std::string& load) {
 
 TEST(TeamPlatform, CarriesWhatAsksNothingOfServersThatWeMade) {
   EXPECT_EQ(why_not("{vault: 3}", "vault.register"), "");
-  EXPECT_THAT(why_not("{vault: 3}", "vault.audited"), testing::HasSubstr("vault.audited needs a vault"));
+  EXPECT_THAT(why_not("{vault: 3}", "vault.audited"), testing::HasSubstr("vault.audited needs the vault"));
   EXPECT_THAT(why_not("{vault: {nodes: 3, seal: transit}, transit: 1}", "vault.register"),
               testing::HasSubstr("stack.vault.seal is transit"));
   EXPECT_EQ(why_not("{postgres: 3}", "postgres.append"), "");
@@ -46,6 +46,17 @@ TEST(TeamPlatform, CarriesWhatAsksNothingOfServersThatWeMade) {
               testing::HasSubstr("stack.postgres.ttl is 9s, and their postgres is as they configured it"));
   EXPECT_EQ(why_not("{postgres: 2}", "postgres.append"), "") << "none of them is hurt";
   EXPECT_EQ(why_not("{objectstore: 4, vault: 1}", "objectstore.put_get"), "");
+}
+
+TEST(TeamPlatform, ASettingThatIsNotTheScenariosOwnIsToldWithTheWayOut) {
+  TeamPlatform platform;
+  platform.components = {theirs("vault", 3)};
+  const auto plan = language::make_plan(
+      {.file = home_folder() / "scenarios/failover/vault-step-down.yaml", .overrides = {"stack.vault.seal=transit"}},
+      language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  EXPECT_THAT(why_not_on(platform, *plan), testing::HasSubstr("`environment: [as-written]`"));
+  EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"), testing::EndsWith("configured it"));
 }
 
 // What we make is set up with a database and an object store of ours.
@@ -72,7 +83,7 @@ TEST(TeamPlatform, WhatWouldOnlyHurtOursIsNotRun) {
                                         fmt::format("faults: [{{at: 1s, do: kill, target: {}, for: 2s}}]\n", target)));
   };
   using testing::HasSubstr;
-  EXPECT_THAT(why("{vault: 3, postgres: 3}", "postgres.primary"), HasSubstr("would hurt a postgres of ours"));
+  EXPECT_THAT(why("{vault: 3, postgres: 3}", "postgres.primary"), HasSubstr("would hurt our postgres"));
   EXPECT_THAT(why("{postgres: 3}", "loadbalancer.one"), HasSubstr("what their postgres doesn't have"));
   EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("`postgres: {failover: 60s}`"));
   EXPECT_THAT(why("{postgres: 2}", "postgres.primary"), HasSubstr("nodes is 2, and theirs has 3"));
@@ -119,7 +130,7 @@ TEST(TeamPlatform, WhatIsNotRunIsKnownWithoutACluster) {
 TEST(TeamPlatform, NothingIsRefusedThatACommandMayYetBring) {
   const TeamPlatform platform = foreseen_with({{.what = "make database"}});
   EXPECT_EQ(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")), "");
-  EXPECT_THAT(why_not_on(platform, plan_of("{vault: 3}", "vault.audited")), testing::HasSubstr("needs a vault"));
+  EXPECT_THAT(why_not_on(platform, plan_of("{vault: 3}", "vault.audited")), testing::HasSubstr("needs the vault"));
 }
 
 TEST(TeamPlatform, InACellThatHasOursBesideTheirsOursIsNotTakenForTheirs) {
