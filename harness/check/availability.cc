@@ -7,16 +7,29 @@
 #include <tuple>
 
 namespace chamber {
+namespace {
+
+Instant last_final_answer(const History& history, std::string_view workload) {
+  Instant last = Instant::min();
+  for (const Operation* operation : operations_of(history, workload)) {
+    if (operation->final && served(history, *operation)) last = std::max(last, operation->start);
+  }
+  return last;
+}
+
+}  // namespace
 
 CheckResult check_availability(const History& history, const AvailabilityOptions& options) {
   constexpr double kPercent = 100;
   CheckResult result;
   result.check = fmt::format("availability {} {}", options.workload, to_string(options.when));
   if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
+  const Instant answered = last_final_answer(history, options.workload);
   std::uint64_t good = 0;
   std::map<std::tuple<Outcome, std::uint16_t, std::uint16_t>, std::uint64_t> failures;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
     if (!is(*operation, options.which)) continue;
+    if (operation->final && operation->start < answered && !served(history, *operation)) continue;
     ++result.operations;
     if (served(history, *operation)) {
       ++good;

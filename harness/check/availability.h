@@ -1,4 +1,5 @@
-// The share of operations that were served (see served()).
+// The share of operations that were served (see served()). A final read is tried until it is answered: how often
+// is up to the harness, so those tries count only where no answer came after them.
 #pragma once
 
 #include <cstdint>

@@ -159,6 +159,12 @@ TEST(Availability, AgreesWithItsTwin) {
     std::uint64_t all = 0;
     std::uint64_t good = 0;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
+      const auto answers_it = [&](const Operation& other) {
+        return other.final && other.workload == operation.workload && other.start > operation.start &&
+               was_served(history, other);
+      };
+      if (operation.final && !was_served(history, operation) && std::ranges::any_of(history.operations, answers_it))
+        continue;
       ++all;
       good += was_served(history, operation) ? 1 : 0;
     }
