@@ -1,5 +1,5 @@
-// Time in which a workload had no server at all: a fault had ended or stopped every node of its component, and that was
-// proven. What was not served then would not have been with any number of processors.
+// Time in which a workload had no server at all: a fault had ended or stopped every node of its component or every load
+// balancer before it, and that was proven. What was not served then would not have been with any number of processors.
 #pragma once
 
 #include <cstdint>

@@ -119,6 +119,17 @@ checks: [{availability: vault.register, at_least: 95%}]
   EXPECT_THAT(faults, testing::ElementsAre("pause vault-0, vault-1, vault-2", "kill vault-0, vault-1, vault-2"));
 }
 
+TEST_F(ChamberTest, WithoutLoadBalancersOnlyWhatIsBehindThemHasNoServer) {
+  const Ended run = chamber({"run", "bring-up", "--broken", "--set", "stack.profile=minimal", "--out", root_ / "none"});
+  const auto history = load_history(root_ / "none/history.bin");
+  ASSERT_TRUE(history) << run.err;
+  std::vector<std::string> notes;
+  for (const Event& event : history->events) {
+    if (event.subject.starts_with("no server")) notes.push_back(event.subject);
+  }
+  EXPECT_THAT(notes, testing::UnorderedElementsAre("no server for postgres.append", "no server for identity.token"));
+}
+
 TEST_F(ChamberTest, EndsTidilyWhenItIsInterrupted) {
   const Process process = start({"run", write("short.yaml", kShort)});
   wait_for_words(process, "load ");

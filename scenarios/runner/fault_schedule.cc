@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "chaos/clock_fault.h"
 #include "chaos/disk_faults.h"
@@ -118,20 +119,24 @@ std::vector<std::string> leaders_last(Platform& platform, std::vector<std::strin
   return nodes;
 }
 
-// Those loads, by name, of whose component the fault leaves no server running.
+// Those loads, by name, for which the fault leaves no server running, or no load balancer before it.
 std::vector<std::string> loads_without_server(const RunRequest& request, const language::FaultEntry& fault,
                                               const std::vector<std::string>& hurt) {
   const bool stops_node = *fault.kind == "kill" || *fault.kind == "lose_power" ||
                           (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
   if (!stops_node) return {};
   std::map<std::string, std::size_t> left;  // by component
+  std::set<std::string> balanced;
   for (const NodeSpec& node : request.platform.substrate().nodes()) {
     left[node.component] += std::ranges::find(hurt, node.name) == hurt.end() ? 1U : 0U;
+    if (!node.found && (node.component == "postgres" || node.component == "identity")) balanced.insert(node.component);
   }
+  const auto is_gone = [&](const std::string& component) { return left.contains(component) && left[component] == 0; };
   std::vector<std::string> loads;
   for (const language::LoadEntry& load : request.plan.load) {
-    const auto own = left.find(load.workload->substr(0, load.workload->find('.')));
-    if (own != left.end() && own->second == 0) loads.push_back(*load.name());
+    const std::string own = load.workload->substr(0, load.workload->find('.'));
+    const bool needs_balancer = balanced.contains(own) && *load.workload != "postgres.replica_reads";
+    if (is_gone(own) || (needs_balancer && is_gone("loadbalancer"))) loads.push_back(*load.name());
   }
   return loads;
 }
