@@ -49,6 +49,9 @@ std::string word_that_needs_ours(const FoundComponent& found, const language::Pl
       return true;
     return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
   };
+  for (const language::CheckEntry& check : plan.checks) {
+    if (check.kind == "disk_use" && *check.subject == found.component) return check.kind;
+  }
   for (const language::LoadEntry& load : plan.load) {
     if (needs_ours(*load.workload)) return *load.workload;
   }

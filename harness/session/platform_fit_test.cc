@@ -59,6 +59,15 @@ TEST(TeamPlatform, ASettingThatIsNotTheScenariosOwnIsToldWithTheWayOut) {
   EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"), testing::EndsWith("configured it"));
 }
 
+TEST(TeamPlatform, WhatLooksAtTheDisksOfTheirPodsIsNotRun) {
+  TeamPlatform platform;
+  platform.components = {theirs("postgres", 3)};
+  auto plan = plan_of("{postgres: 3}", "postgres.append");
+  plan.checks.front().kind = "disk_use";
+  plan.checks.front().subject.value = "postgres";
+  EXPECT_THAT(why_not_on(platform, plan), testing::HasSubstr("disk_use needs the postgres"));
+}
+
 // What we make is set up with a database and an object store of ours.
 TEST(TeamPlatform, OursStandsBesideTheirsWhereOursNeedIt) {
   TeamPlatform platform;
