@@ -60,7 +60,12 @@ class KindCell final : public OwnedCell {
     CHAMBER_TRY(keep(CHAMBER_TRY(install_message(platform, kubeconfig, images_.kubectl.parent_path())), on_event));
     const Instant since = now();
     on_event(stage("their pods", "started", Duration{}));
-    platform_ = CHAMBER_TRY(find_platform(platform, kubeconfig, Deadline::in(kTheirPods)));
+    // An operator makes its pods only now, of images that no source need have named.
+    const auto bring_images = [&]() -> Result<void> {
+      CHAMBER_TRY(keep({{"do", "images"}}, on_event));
+      return {};
+    };
+    platform_ = CHAMBER_TRY(find_platform(platform, kubeconfig, Deadline::in(kTheirPods), bring_images));
     on_event(stage("their pods", "done", now() - since));
     return {};
   }

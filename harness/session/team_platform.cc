@@ -7,6 +7,7 @@
 
 #include "fixtures/kind/kube_client.h"
 #include "fixtures/kubernetes/charts.h"
+#include "fixtures/kubernetes/operators.h"
 #include "fixtures/kubernetes/remarks.h"
 #include "fixtures/postgres/budget.h"
 #include "fixtures/servers/surroundings.h"
@@ -65,7 +66,7 @@ Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
     const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
     CHAMBER_TRY(api.call(kind::merge_patch(space + "/pods/" + pod.name, patch), deadline));
   }
-  if (found.tls.secret.empty()) return {};
+  if (found.tls.secret.empty() || !found.tls.authority.empty()) return {};
   const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
   found.tls.authority = CHAMBER_TRY(base64_decode(secret.at("data").value(found.tls.key, "")));
   return {};
@@ -73,12 +74,7 @@ Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
 
 // What still lacks of what was recognised.
 std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
-  std::vector<std::string> all;
-  for (const json* const cluster : inventory.of_kind("Cluster")) {
-    if (cluster->value("/status/readyInstances"_json_pointer, 0) >= cluster->value("/spec/instances"_json_pointer, 1))
-      continue;
-    all.push_back(kubernetes::full_name(*cluster) + ": " + cluster->value("/status/phase"_json_pointer, "not begun"));
-  }
+  std::vector<std::string> all = kubernetes::unfinished(inventory);
   for (const FoundComponent& component : components) {
     all.insert(all.end(), component.missing.begin(), component.missing.end());
   }
@@ -138,7 +134,7 @@ Result<json> install_message(const kubernetes::PlatformFile& platform, const fs:
 }
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
-                                   Deadline deadline) {
+                                   Deadline deadline, const std::function<Result<void>()>& meanwhile) {
   const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
   const kubernetes::Ask ask = [&api](const std::string& path) { return api->get(path, Deadline::in(kind::kApiCall)); };
   TeamPlatform team{
@@ -157,6 +153,7 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     }
     if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was coming up");
     if (deadline.expired()) return fail(ErrorKind::kSystem, "{} does not come up: {}", team.file, lacking);
+    CHAMBER_CHECK(meanwhile());
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -35,7 +36,9 @@ inline constexpr const char* kPlatformFile = "platform.json";
                                                      const std::filesystem::path& tools);
 
 // Waits until all that is recognised runs. kSystem with what is lacking, and why, when it doesn't by the deadline.
+// `meanwhile` is done between two looks.
 [[nodiscard]] Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform,
-                                                 const std::filesystem::path& kubeconfig, Deadline deadline);
+                                                 const std::filesystem::path& kubeconfig, Deadline deadline,
+                                                 const std::function<Result<void>()>& meanwhile);
 
 }  // namespace chamber
