@@ -136,7 +136,7 @@ Result<json> install_message(const kubernetes::PlatformFile& platform, const fs:
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
                                    Deadline deadline, const std::function<Result<void>()>& meanwhile) {
   const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
-  const kubernetes::Ask ask = [&api](const std::string& path) { return api->get(path, Deadline::in(kind::kApiCall)); };
+  const kubernetes::Ask ask = [&api](const std::string& path) { return api->list(path, Deadline::in(kind::kApiCall)); };
   TeamPlatform team{
       .file = platform.file.string(), .components = {}, .remarks = {}, .kubernetes_nodes = platform.kubernetes_nodes};
   while (true) {
