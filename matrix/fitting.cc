@@ -16,7 +16,7 @@ constexpr double kMemoryMibPerNode = 130;
 }  // namespace
 
 std::string without_place(const std::string& mistake) {
-  const std::string line = mistake.substr(0, mistake.find('\n'));
+  std::string line = mistake.substr(0, mistake.find('\n'));
   for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at + 2)) {
     if (at == 0) break;
     const bool place = line[at - 1] >= '0' && line[at - 1] <= '9';

@@ -407,7 +407,9 @@ std::string difference(const Plan& before, const Plan& now) {
 }
 
 Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::string>>& wanted) {
-  for (const auto& [name, patterns] : wanted) {
+  for (const auto& entry : wanted) {
+    const std::string& name = entry.first;
+    const std::vector<std::string>& patterns = entry.second;
     const auto axis = std::find(plan.axes.begin(), plan.axes.end(), name);
     if (axis == plan.axes.end()) {
       return fail(ErrorKind::kInput, "{} has no axis {}{}", plan.matrix, document::quote(name),

@@ -36,7 +36,6 @@ namespace {
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::IsEmpty;
 
 constexpr const char* kEnvironments = R"(
 environments:
@@ -296,6 +295,8 @@ TEST_F(MatrixPlan, OldPlansKeepTheirDigest) {
 struct CopiesCounted {
   explicit CopiesCounted(int& count) : copies(count) {}
   CopiesCounted(const CopiesCounted& other) : copies(other.copies) { ++copies; }
+  CopiesCounted& operator=(const CopiesCounted&) = delete;
+  ~CopiesCounted() = default;
   std::string operator()(const language::ResolvedComponent&) const { return ""; }
   int& copies;
 };
