@@ -23,6 +23,8 @@ struct Check {
   bool judges_latency = false;
   // What it looks at lies at fixed times, so that no clock can stand still for it: it looks at starvation by itself.
   bool at_fixed_times = false;
+  // Not empty: the check runs and is reported, but does not count. See CheckResult::not_enforced.
+  std::string not_enforced = {};
 };
 
 // In order. A check that throws is inconclusive with what it threw; so is an empty list. That the history is complete

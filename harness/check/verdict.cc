@@ -48,6 +48,7 @@ doc::Shape<Bar> bar_shape() {
 
 doc::Shape<CheckResult> result_shape() {
   const auto bars = doc::many(bar_shape());
+  const auto reason = doc::any_text();
   doc::Object<CheckResult> result("what a check says");
   result.required("check", &CheckResult::check, doc::any_text(), "")
       .required("judgement", &CheckResult::judgement, judgement_shape(), "")
@@ -66,6 +67,17 @@ doc::Shape<CheckResult> result_shape() {
           [bars](const CheckResult& one) -> std::optional<doc::Json> {
             if (one.drawing.empty()) return std::nullopt;
             return bars.write(one.drawing);
+          })
+      .field(
+          "not_enforced", "Why the check ran but does not count toward the verdict.", false, reason.schema(),
+          [reason](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
+            auto text = reason.read(node, mistakes);
+            if (text) one.not_enforced = *std::move(text);
+            return text.has_value();
+          },
+          [reason](const CheckResult& one) -> std::optional<doc::Json> {
+            if (one.not_enforced.empty()) return std::nullopt;
+            return reason.write(one.not_enforced);
           });
   return result;
 }

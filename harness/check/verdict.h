@@ -56,6 +56,9 @@ struct CheckResult {
   std::vector<Bar> drawing;           // linearizability's counterexample
   std::uint64_t operations = 0;       // that were judged
   Duration took{};                    // by the check
+  // Why the check does not count: the stack does not guarantee it, or the scenario skips it. The judgement is then
+  // pass, and the summary says what was found. Empty for a check that counts.
+  std::string not_enforced = {};
 };
 
 struct Verdict {

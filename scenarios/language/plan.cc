@@ -134,7 +134,9 @@ Shape<Plan> plan_shape() {
       .required("seed", &Plan::seed, document::seed_number(), "")
       .required("timeouts", &Plan::timeouts, saved_timeouts_shape(), "")
       .optional("fails_when", &Plan::fails_when, saved_fails_when_shape(), "")
-      .optional("is_broken", &Plan::is_broken, document::flag(), "");
+      .optional("is_broken", &Plan::is_broken, document::flag(), "")
+      .optional("skip_invariants", &Plan::skip_invariants, skipped_invariants_shape(), "")
+      .optional("known_defects", &Plan::known_defects, known_defects_shape(), "");
 }
 
 const Shape<Saved>& saved_shape() {
@@ -222,6 +224,19 @@ void visit_settings(P& plan, const Visit& visit) {
     visit("fails_when.set", plan.fails_when->set);
     visit("fails_when.checks", plan.fails_when->checks);
   }
+  for (std::size_t i = 0; i < plan.skip_invariants.size(); ++i) {
+    visit(fmt::format("skip_invariants[{}].check", i), plan.skip_invariants[i].check);
+    visit(fmt::format("skip_invariants[{}].because", i), plan.skip_invariants[i].because);
+  }
+  for (std::size_t i = 0; i < plan.known_defects.size(); ++i) {
+    auto& defect = plan.known_defects[i];
+    const std::string path = fmt::format("known_defects[{}]", i);
+    visit(path + ".server", defect.server);
+    visit(path + ".versions", defect.versions);
+    visit(path + ".checks", defect.checks);
+    visit(path + ".about", defect.about);
+    if (defect.upstream) visit(path + ".upstream", *defect.upstream);
+  }
 }
 
 Result<std::string> text_of(const PlanRequest& request) {
@@ -289,7 +304,9 @@ Result<Plan> make_plan(const PlanRequest& request, const Reader& reader) {
               .seed = scenario.seed.value_or(drawn),
               .timeouts = scenario.timeouts,
               .fails_when = std::move(scenario.fails_when),
-              .is_broken = request.variant == Variant::kBroken};
+              .is_broken = request.variant == Variant::kBroken,
+              .skip_invariants = std::move(scenario.skip_invariants),
+              .known_defects = std::move(scenario.known_defects)};
 }
 
 std::vector<Setting> settings_of(const Plan& plan) {

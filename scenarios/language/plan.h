@@ -29,6 +29,8 @@ struct Plan {
   Timeouts timeouts;
   std::optional<FailsWhen> fails_when;  // how the scenario says that its promise can be broken
   bool is_broken = false;               // this is that variant: fails_when->checks must fail
+  std::vector<SkippedInvariant> skip_invariants = {};
+  std::vector<KnownDefect> known_defects = {};
 };
 
 struct PlanRequest {

@@ -201,6 +201,28 @@ Shape<FailsWhen> fails_when_shape() {
           "The checks that must then fail: a kind (linearizable), or with its subject (linearizable vault.register).");
 }
 
+Shape<std::vector<SkippedInvariant>> skipped_invariants_shape() {
+  const Shape<SkippedInvariant> one =
+      Object<SkippedInvariant>("a skipped invariant")
+          .required("check", &SkippedInvariant::check, document::text(),
+                    "A kind of check (linearizable), or a kind and its subject (linearizable vault.register).")
+          .required("because", &SkippedInvariant::because, document::text(), "The reason, which every report shows.");
+  return document::list_of(one, "a list of skipped invariants", 0, kMostEntries);
+}
+
+Shape<std::vector<KnownDefect>> known_defects_shape() {
+  const Shape<std::string> any = document::text();
+  const Shape<KnownDefect> one =
+      Object<KnownDefect>("a known defect")
+          .required("server", &KnownDefect::server, any, "The server, as `chamber servers` names it.")
+          .required("versions", &KnownDefect::versions, any, "The affected versions, such as '>=1.21, <2'.")
+          .required("checks", &KnownDefect::checks, document::list_of(any, "a list of checks", 1, kMostEntries),
+                    "The checks that the defect fails, each a kind or a kind and its subject.")
+          .required("about", &KnownDefect::about, any, "The defect, in one sentence.")
+          .optional("upstream", &KnownDefect::upstream, any, "The upstream issue, such as minio/minio#18395.");
+  return document::list_of(one, "a list of known defects", 0, kMostEntries);
+}
+
 Shape<Timeouts> timeouts_shape() {
   const Shape<Duration> any = document::duration({std::chrono::seconds(1), hours(24)});
   return Object<Timeouts>("a map of time-outs")
@@ -240,7 +262,11 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary) {
                 "For all that is drawn at random; a new one for each run when left out.")
       .optional("timeouts", &Scenario::timeouts, timeouts_shape(), "How long the harness waits.")
       .optional("fails_when", &Scenario::fails_when, fails_when_shape(),
-                "How to break the promise on purpose (chamber run NAME --broken), and which checks must notice.");
+                "How to break the promise on purpose (chamber run NAME --broken), and which checks must notice.")
+      .optional("skip_invariants", &Scenario::skip_invariants, skipped_invariants_shape(),
+                "Invariants that do not count toward the verdict, each with a reason.")
+      .optional("known_defects", &Scenario::known_defects, known_defects_shape(),
+                "Defects of a server that make this scenario fail on the affected versions.");
 }
 
 Result<ReadScenario> read_scenario(std::string_view text, const ScenarioFile& file,

@@ -61,6 +61,27 @@ struct FailsWhen {
   Located<std::vector<std::string>> checks;  // the checks that must fail, each a kind or a kind and its subject
 };
 
+// A defect of a server that makes the scenario fail. Reports name it, so that nobody tunes the scenario to hide it.
+struct KnownDefect {
+  Located<std::string> server;                        // as in fixtures/servers.yaml: "minio"
+  Located<std::string> versions;                      // the affected ones, as a servers::Constraint: ">=1.21, <2"
+  Located<std::vector<std::string>> checks;           // the checks that it fails; see names_check()
+  Located<std::string> about;                         // one sentence
+  std::optional<Located<std::string>> upstream = {};  // "minio/minio#18395"
+};
+
+// An invariant that is reported, but does not count toward the verdict.
+struct SkippedInvariant {
+  Located<std::string> check;  // see names_check()
+  Located<std::string> because;
+};
+
+// Whether `name`, a kind of check or a kind and its subject, stands for the check with this full name:
+// "latency" and "latency vault.register" both stand for "latency vault.register p99".
+[[nodiscard]] inline bool names_check(const std::string& name, const std::string& check) {
+  return check == name || check.starts_with(name + " ");
+}
+
 struct Scenario {
   Located<std::string> name;
   Located<std::string> about;
@@ -76,8 +97,12 @@ struct Scenario {
   std::optional<Located<std::uint64_t>> seed;
   Timeouts timeouts;
   std::optional<FailsWhen> fails_when;
+  std::vector<SkippedInvariant> skip_invariants;
+  std::vector<KnownDefect> known_defects;
 };
 
+[[nodiscard]] document::Shape<std::vector<SkippedInvariant>> skipped_invariants_shape();
+[[nodiscard]] document::Shape<std::vector<KnownDefect>> known_defects_shape();
 [[nodiscard]] document::Shape<FailsWhen> fails_when_shape();
 [[nodiscard]] document::Shape<Scenario> scenario_shape(const Vocabulary& vocabulary);
 

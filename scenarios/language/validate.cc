@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 
+#include "fixtures/servers/version.h"
+
 namespace chamber::language {
 namespace {
 
@@ -65,17 +67,38 @@ class Validation {
     }
   }
 
-  // What must fail in the broken variant has to be asked for.
   void fails_when() {
-    if (!scenario_.fails_when) return;
-    for (const std::string& name : *scenario_.fails_when->checks) {
-      const auto is_it = [&name](const CheckEntry& check) {
-        return check.kind == name || fmt::format("{} {}", check.kind, *check.subject) == name;
-      };
-      if (std::any_of(scenario_.checks.begin(), scenario_.checks.end(), is_it)) continue;
-      mistakes_.add(
-          scenario_.fails_when->checks.source,
-          fmt::format("{} is not among the checks; write the kind of one, or its kind and subject", quote(name)));
+    if (scenario_.fails_when) need_checks(scenario_.fails_when->checks);
+  }
+
+  void known_defects() {
+    const std::vector<std::string> servers = {"vault",   "postgresql", "patroni", "pgbackrest",
+                                              "haproxy", "etcd",       "minio",   "zitadel"};
+    for (const KnownDefect& defect : scenario_.known_defects) {
+      if (std::ranges::find(servers, *defect.server) == servers.end()) {
+        mistakes_.add(defect.server.source, fmt::format("there is no server {}; use one of {}", quote(*defect.server),
+                                                        fmt::join(servers, ", ")));
+      }
+      if (const auto versions = servers::Constraint::parse(*defect.versions); !versions) {
+        mistakes_.add(defect.versions.source, versions.error().message());
+      }
+      need_checks(defect.checks);
+    }
+  }
+
+  void skip_invariants() {
+    const std::vector<std::string> known = invariants();
+    for (const SkippedInvariant& skipped : scenario_.skip_invariants) {
+      if (!names_any(*skipped.check, known)) {
+        mistakes_.add(skipped.check.source, fmt::format("{} is not an invariant of this scenario; use one of {}",
+                                                        quote(*skipped.check), fmt::join(known, ", ")));
+      } else if (names_any(*skipped.check, listed())) {
+        mistakes_.add(skipped.check.source,
+                      fmt::format("{} is both skipped and listed in `checks`; remove one", quote(*skipped.check)));
+      }
+      if (skipped.because->find_first_not_of(" \t\n") == std::string::npos) {
+        mistakes_.add(skipped.because.source, "the reason is empty; write why the invariant does not apply");
+      }
     }
   }
 
@@ -101,6 +124,41 @@ class Validation {
   }
 
  private:
+  static bool names_any(const std::string& name, const std::vector<std::string>& checks) {
+    return std::ranges::any_of(checks, [&](const std::string& check) { return names_check(name, check); });
+  }
+
+  [[nodiscard]] std::vector<std::string> listed() const {
+    std::vector<std::string> names;
+    for (const CheckEntry& check : scenario_.checks) names.push_back(check.kind + " " + *check.subject);
+    return names;
+  }
+
+  [[nodiscard]] std::vector<std::string> invariants() const {
+    std::vector<std::string> names;
+    for (const LoadEntry& entry : scenario_.load) {
+      for (const std::string& kind : vocabulary_.workload(*entry.workload)->invariants) {
+        names.push_back(kind + " " + *entry.name());
+      }
+      names.push_back("service restored " + *entry.name());
+    }
+    for (const FaultEntry& fault : scenario_.faults) {
+      const std::string name = "upheld " + *fault.kind;
+      if (std::ranges::find(names, name) == names.end()) names.push_back(name);
+    }
+    return names;
+  }
+
+  // Each name must stand for a check that the run has.
+  void need_checks(const Located<std::vector<std::string>>& names) {
+    for (const std::string& name : *names) {
+      if (name == "nodes recovered" || names_any(name, listed()) || names_any(name, invariants())) continue;
+      mistakes_.add(
+          names.source,
+          fmt::format("{} is not among the checks; write the kind of one, or its kind and subject", quote(name)));
+    }
+  }
+
   void need_component(const std::string& component, const std::string& by, const Source& where) {
     if (stack_.find(component) != nullptr) return;
     mistakes_.add(where, fmt::format("{} needs {}, which isn't in the stack; add {}: {} there", by, component,
@@ -233,6 +291,8 @@ void validate(const Scenario& scenario, const ResolvedStack& stack, const Vocabu
   validation.faults();
   validation.checks();
   validation.fails_when();
+  validation.skip_invariants();
+  validation.known_defects();
 }
 
 }  // namespace chamber::language

@@ -67,6 +67,10 @@ struct WorkloadSpec {
   std::string doc;
   std::vector<ParameterSpec> parameters = {};
   std::vector<std::string> models = {};  // the checks with needs_model that can judge it
+  // The safety checks that run in every scenario with this workload, listed or not: scenarios/words/invariants.h.
+  std::vector<std::string> invariants = {};
+  // The error classes of its operations. A trailing * stands for a code: "status *".
+  std::vector<std::string> errors = {};
 };
 
 enum class Lasting {
