@@ -12,10 +12,7 @@ import layers
 import word_tables
 
 LONGEST_FILE = 500
-# In kilobytes: the manual is read, other pages are looked up.
-LONGEST_PAGE = 25
-# The page of scenarios is one table that the program writes, and grows with the catalogue.
-LONGEST_PAGES = {"TESTING-FRAMEWORK.md": 15, "README.md": 10, "scenarios/README.md": 30}
+MANUAL_INDEX = pathlib.Path("harness/docs/README.md")
 CODE = (".cc", ".h", ".go")
 
 # Pattern, the files it is for, and what to say. Each was a mistake somewhere before.
@@ -37,6 +34,7 @@ PRINTING_ALLOWED = re.compile(r"^harness/(cli|session)/|_bench\.cc$|_test\.cc$|_
 LINK = re.compile(r"\]\(([^()\s]+)\)")
 CITED_PATH = re.compile(r"(?<![\w./~-])(?:\.ci|chaos|ci|fixtures|harness|matrix|reports|scenarios)/[\w.*/-]*[\w*/]")
 CITED_FILE = re.compile(r"`([\w-]+\.(?:cc|h))`")
+TITLE_AND_INTRODUCTION = re.compile(r"# .+\n\n(?!```)[\w`\[]")
 # In code a comment may name a file, too; an address is none.
 COMMENT = re.compile(r"(?<!:)//(.*)")
 # As released versions left it.
@@ -101,9 +99,6 @@ def bad_link(page: pathlib.Path, target: str) -> str | None:
 
 def mistakes_in_page(page: pathlib.Path, tables: dict[str, str]) -> collections.abc.Iterator[str]:
     text = page.read_text(encoding="utf-8")
-    longest = LONGEST_PAGES.get(str(page), LONGEST_PAGE)
-    if len(text.encode()) > longest * 1000:
-        yield f"{page}: {len(text.encode()) / 1000:.1f} KB; at most {longest}: what is looked up has a page of its own"
     for number, line in enumerate(text.splitlines(), 1):
         for target in LINK.findall(line):
             if mistake := bad_link(page, target):
@@ -119,12 +114,35 @@ def mistakes_in_page(page: pathlib.Path, tables: dict[str, str]) -> collections.
         yield f"{page}: ci/word_tables.py has no table {unknown}"
 
 
+def mistakes_in_topics(pages: list[pathlib.Path], tables: dict[str, str]) -> collections.abc.Iterator[str]:
+    """Each page has one topic and each topic has one page, as far as titles, the index and generated tables show it."""
+    texts = {page: page.read_text(encoding="utf-8") for page in pages}
+    indexed = {(MANUAL_INDEX.parent / link.partition("#")[0]).resolve() for link in LINK.findall(texts[MANUAL_INDEX])}
+    page_of_title: dict[str, pathlib.Path] = {}
+    for page, text in texts.items():
+        titles = re.findall(r"^# (.+)$", without_code(text), re.MULTILINE)
+        if len(titles) != 1:
+            yield f"{page}: has {len(titles)} titles; give each topic its own page with one title"
+        elif (other := page_of_title.setdefault(titles[0], page)) != page:
+            yield f"{page}: has the same title as {other}; merge the pages or rename one"
+        if not TITLE_AND_INTRODUCTION.match(text):
+            yield f"{page}: has no introduction; start with the title and a paragraph that names the topic"
+        if MANUAL_INDEX.parent in page.parents and page != MANUAL_INDEX and page.resolve() not in indexed:
+            yield f"{page}: is not in the manual's index; link it from {MANUAL_INDEX}"
+    places = collections.Counter(found[2] for text in texts.values() for found in word_tables.MARKED.finditer(text))
+    for name in tables:
+        if places[name] != 1:
+            yield f"ci/word_tables.py: the table {name} appears {places[name]} times; put it on exactly one page"
+
+
 def main() -> None:
     names = subprocess.run(["git", "ls-files"], check=True, capture_output=True, text=True).stdout.split("\n")
     paths = [pathlib.Path(name) for name in names if name and not KEPT.match(name) and pathlib.Path(name).is_file()]
     found = [mistake for path in paths if is_text(path) and path.name != "house_rules.py" for mistake in mistakes_in(path)]
     tables = word_tables.known_tables()
-    found += [mistake for path in paths if path.suffix == ".md" for mistake in mistakes_in_page(path, tables)]
+    pages = [path for path in paths if path.suffix == ".md"]
+    found += [mistake for page in pages for mistake in mistakes_in_page(page, tables)]
+    found += mistakes_in_topics(pages, tables)
     print("\n".join(found) if found else f"House rules: {len(paths)} files, nothing to say")
     sys.exit(1 if found else 0)
 

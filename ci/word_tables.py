@@ -73,7 +73,7 @@ def words(head: str, entries: dict[str, Schema], common: typing.Collection[str])
             default = default_of(schema)
             own.append(f"**`{key}`**" if key in entry["required"] else f"`{key}`" if default is None else f"`{key}: {default}`")
         rows.append([f"`{name}`", entry["description"], ", ".join(own)])
-    return table([head, "what it does", "parameters"], rows)
+    return table([head, "Description", "Parameters"], rows)
 
 
 def meaning(language: Language, key: str, schema: Schema) -> str:
@@ -89,12 +89,13 @@ def meanings(language: Language, entries: dict[str, Schema], common: typing.Coll
     for name, entry in entries.items():
         for key, schema in parameters(entry, (*common, name)).items():
             of.setdefault((key, meaning(language, key, schema)), []).append(f"`{name}`")
-    return table(["parameter", "of", "meaning"], ([f"`{key}`", ", ".join(names), text] for (key, text), names in of.items()))
+    return table(["Parameter", "Applies to", "Meaning"],
+                 ([f"`{key}`", ", ".join(names), text] for (key, text), names in of.items()))
 
 
 def keys(properties: dict[str, Schema], names: typing.Collection[str]) -> str:
     chosen = {name: schema for name, schema in properties.items() if name in names}
-    return table(["key", "meaning", "left out"],
+    return table(["Key", "Meaning", "Default"],
                  ([f"`{name}`", schema["description"], f"`{default_of(schema)}`" if "default" in schema else ""]
                   for name, schema in chosen.items()))
 
@@ -105,7 +106,7 @@ def settings(language: Language) -> str:
     for name, entry in language.components.items():
         for key, schema in parameters(entry, OF_ANY_COMPONENT).items():
             of.setdefault((f"`{key}: {default_of(schema)}`", meaning(language, key, schema)), []).append(f"`{name}`")
-    return table(["setting", "of", "meaning"], ([key, ", ".join(names), text] for (key, text), names in of.items()))
+    return table(["Setting", "Applies to", "Meaning"], ([key, ", ".join(names), text] for (key, text), names in of.items()))
 
 
 def judges(language: Language) -> str:
@@ -115,7 +116,7 @@ def judges(language: Language) -> str:
         subjects = [choice["const"] for choice in language.choices(entry["properties"][name])]
         if set(subjects) < set(language.loads):
             rows.append([f"`{name}`", ", ".join(f"`{subject}`" for subject in subjects)])
-    return table(["check", "judges"], rows)
+    return table(["Check", "Workloads"], rows)
 
 
 def named(head: str, choices: list[Schema]) -> str:
@@ -123,7 +124,7 @@ def named(head: str, choices: list[Schema]) -> str:
     of: dict[str, list[str]] = {}
     for choice in choices:
         of.setdefault(choice["description"], []).append(f"`{choice['const']}`")
-    return table([head, "meaning"], ([", ".join(names), text] for text, names in of.items()))
+    return table([head, "Meaning"], ([", ".join(names), text] for text, names in of.items()))
 
 
 def tables(schema: Schema) -> dict[str, str]:
@@ -132,23 +133,24 @@ def tables(schema: Schema) -> dict[str, str]:
     of_any_node = {name: entry for name, entry in language.faults.items() if name not in actions}
     budgets = [one for one in language.choices(language.checks["outage"]["properties"]["at_most"]) if "." in one["const"]]
     return {
-        "workloads": words("workload", language.loads, OF_ANY_LOAD),
-        "faults": words("fault", of_any_node, OF_ANY_FAULT),
-        "actions": words("action", actions, OF_ANY_FAULT),
-        "checks": words("check", language.checks, ()),
+        "workloads": words("Workload", language.loads, OF_ANY_LOAD),
+        "faults": words("Fault", of_any_node, OF_ANY_FAULT),
+        "actions": words("Action", actions, OF_ANY_FAULT),
+        "checks": words("Check", language.checks, ()),
         "scenario-keys": keys(schema["properties"], [name for name in schema["properties"] if name != "timeouts"]),
         "timeout-keys": keys(schema["properties"]["timeouts"]["properties"], schema["properties"]["timeouts"]["properties"]),
         "load-keys": keys(language.loads["vault.register"]["properties"], OF_ANY_LOAD[1:]),
-        "components": table(["component", "what it is"],
+        "components": table(["Component", "Description"],
                             ([f"`{name}`", entry["description"]] for name, entry in language.components.items())),
         "component-keys": keys(language.components["vault"]["properties"], OF_ANY_COMPONENT),
         "settings": settings(language),
         "workload-parameters": meanings(language, language.loads, OF_ANY_LOAD),
-        "fault-parameters": meanings(language, language.faults, OF_ANY_FAULT),
+        "fault-parameters": meanings(language, of_any_node, OF_ANY_FAULT),
+        "action-parameters": meanings(language, actions, OF_ANY_FAULT),
         "check-parameters": meanings(language, language.checks, ()),
         "judges": judges(language),
-        "targets": named("target", language.choices(schema["$defs"]["target"])),
-        "budgets": named("budget", budgets),
+        "targets": named("Target", language.choices(schema["$defs"]["target"])),
+        "budgets": named("Budget", budgets),
     }
 
 
