@@ -6,6 +6,7 @@
 #include "reports/figures.h"
 #include "reports/html_page.h"
 #include "reports/html_parts.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 #include "reports/stand_in.h"
 
@@ -79,7 +80,12 @@ std::string head(const Report& report, const Conclusion& conclusion) {
   if (!record.scenario.about.empty()) {
     out += fmt::format("<p class=\"about\">{}</p>\n", escape_markup(record.scenario.about));
   }
-  out += "</header>\n" + verdict_box(conclusion.judgement, report.verdict, conclusion.reasons);
+  std::vector<std::string> reasons = conclusion.reasons;
+  if (!known_defect_of(report).empty()) reasons.emplace_back("A known defect explains every failed check.");
+  out += "</header>\n" + verdict_box(conclusion.judgement, report.verdict, reasons);
+  for (const DefectFinding& finding : defect_findings(report)) {
+    out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(finding.text));
+  }
   for (const std::string& component : stand_ins(record)) {
     const std::string source = source_of_stand_in(record, component);
     out += fmt::format(

@@ -70,12 +70,14 @@ std::string evidence(const CheckResult& result) {
 }
 
 std::string row(const CheckResult& result) {
-  const std::string judgement(to_string(result.judgement));
+  const bool enforced = result.not_enforced.empty();
+  const Judgement style = enforced ? result.judgement : Judgement::kInconclusive;
+  const std::string reason = enforced ? "" : fmt::format("<p>Reason: {}</p>", escape_markup(result.not_enforced));
   return fmt::format(
-      "<tr><td class=\"judgement {0}\">{1} {0}</td><td class=\"what\"><b>{2}</b><p>{3}</p>{4}</td>"
-      "<td class=\"budget\">{5}</td></tr>\n",
-      judgement, icon(result.judgement), escape_markup(result.check), escape_markup(result.summary), evidence(result),
-      result.budget ? budget_cell(*result.budget) : "");
+      "<tr><td class=\"judgement {}\">{} {}</td><td class=\"what\"><b>{}</b><p>{}</p>{}{}</td>"
+      "<td class=\"budget\">{}</td></tr>\n",
+      to_string(style), icon(style), enforced ? to_string(style) : "not enforced", escape_markup(result.check),
+      escape_markup(result.summary), reason, evidence(result), result.budget ? budget_cell(*result.budget) : "");
 }
 
 // Where a drawing's time runs, in percent of its width; the left is for the names of processes.
@@ -112,7 +114,8 @@ std::string checks(const Verdict& verdict) {
   std::vector<const CheckResult*> results;
   for (const CheckResult& result : verdict.results) results.push_back(&result);
   const auto weight = [](const CheckResult* result) {
-    return result->judgement == Judgement::kFail ? 0 : result->judgement == Judgement::kInconclusive ? 1 : 2;
+    if (result->judgement != Judgement::kPass) return result->judgement == Judgement::kFail ? 0 : 1;
+    return result->not_enforced.empty() ? 3 : 2;
   };
   std::stable_sort(results.begin(), results.end(),
                    [&](const CheckResult* a, const CheckResult* b) { return weight(a) < weight(b); });

@@ -1,6 +1,7 @@
 #include "reports/attachment.h"
 #include "reports/escape.h"
 #include "reports/figures.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 
 namespace chamber {
@@ -12,10 +13,12 @@ struct Case {
   std::string summary;
   std::string text;
   double took_s = 0;
+  std::string not_enforced = {};  // the reason; such a case is skipped
 };
 
 std::vector<Case> cases_of(const Report& report) {
   std::vector<Case> cases;
+  const std::string defect = known_defect_of(report);
   for (const CheckResult& result : report.verdict.results) {
     std::string text = result.summary + "\n";
     if (result.budget) {
@@ -24,7 +27,9 @@ std::vector<Case> cases_of(const Report& report) {
                           result.budget->source);
     }
     for (const std::string& line : result.evidence) text += line + "\n";
-    cases.push_back({result.check, result.judgement, result.summary, std::move(text), seconds(result.took)});
+    const bool known = !defect.empty() && result.judgement == Judgement::kFail;
+    cases.push_back({result.check, result.judgement, known ? "known defect: " + defect : result.summary,
+                     std::move(text), seconds(result.took), result.not_enforced});
   }
   // What is wrong beyond the checks must turn the suite red too.
   const Conclusion conclusion = conclude(report);
@@ -45,6 +50,10 @@ std::string case_xml(const Case& one, const std::string& scenario, const std::fi
   std::string output = attachment(report_path);
   if (one.judgement == Judgement::kPass) {
     output = one.text;
+    if (!one.not_enforced.empty()) {
+      out += fmt::format("      <skipped message=\"not enforced ({}): {}\"/>\n", escape_markup(one.not_enforced),
+                         escape_markup(one.summary));
+    }
   } else {
     const bool fails = one.judgement == Judgement::kFail;
     out += fmt::format("      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n", fails ? "failure" : "error",
@@ -65,17 +74,19 @@ std::string render_junit(const Report& report, const std::filesystem::path& repo
   const std::vector<Case> cases = cases_of(report);
   int failures = 0;
   int errors = 0;
+  int skipped = 0;
   for (const Case& one : cases) {
     failures += one.judgement == Judgement::kFail ? 1 : 0;
     errors += one.judgement == Judgement::kInconclusive ? 1 : 0;
+    skipped += one.not_enforced.empty() ? 0 : 1;
   }
   const std::string counts = fmt::format("tests=\"{}\" failures=\"{}\" errors=\"{}\" time=\"{:.3f}\"", cases.size(),
                                          failures, errors, record.duration_s);
   // The schema that Jenkins publishes wants a timestamp without zone or fraction; ours is UTC.
   const std::string timestamp = record.started.substr(0, std::min<std::size_t>(record.started.size(), 19));
   std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-  out += fmt::format("<testsuites name=\"chamber\" {}>\n  <testsuite name=\"{}\" {} skipped=\"0\" timestamp=\"{}\">\n",
-                     counts, escape_markup(record.scenario.name), counts, escape_markup(timestamp));
+  out += fmt::format("<testsuites name=\"chamber\" {}>\n  <testsuite name=\"{}\" {} skipped=\"{}\" timestamp=\"{}\">\n",
+                     counts, escape_markup(record.scenario.name), counts, skipped, escape_markup(timestamp));
   out += "    <properties>\n";
   out += property("run", record.run);
   out += property("verdict", std::string(to_string(conclude(report).judgement)));
@@ -86,6 +97,7 @@ std::string render_junit(const Report& report, const std::filesystem::path& repo
   for (const auto& engine : record.engines) {
     out += property("engine", fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
   }
+  for (const DefectFinding& finding : defect_findings(report)) out += property("known_defect", finding.text);
   out += "    </properties>\n";
   for (const Case& one : cases) out += case_xml(one, record.scenario.name, report_path);
   if (failures + errors == 0 && !report_path.empty()) {

@@ -2,6 +2,7 @@
 
 #include "reports/escape.h"
 #include "reports/figures.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 #include "reports/stand_in.h"
 
@@ -19,9 +20,13 @@ std::string render_markdown(const Report& report) {
   const RunRecord& record = report.record;
   const Conclusion conclusion = conclude(report);
   std::string out =
-      fmt::format("### {}: {}\n\n{}, seed {}, {}.\n", sign(conclusion.judgement), escape_markdown(record.scenario.name),
+      fmt::format("### {}{}: {}\n\n{}, seed {}, {}.\n", sign(conclusion.judgement),
+                  known_defect_of(report).empty() ? "" : " (known defect)", escape_markdown(record.scenario.name),
                   checks_text(report.verdict), record.seed, seconds_text(record.duration_s));
   for (const std::string& reason : conclusion.reasons) out += fmt::format("\n**{}**\n", escape_markdown(reason));
+  for (const DefectFinding& finding : defect_findings(report)) {
+    out += fmt::format("\n> {}\n", escape_markdown(finding.text));
+  }
   for (const std::string& component : stand_ins(record)) {
     const std::string source = source_of_stand_in(record, component);
     out += fmt::format("\n**Stand-in:** {} was not the real engine{}.\n", escape_markdown(component),
@@ -31,13 +36,15 @@ std::string render_markdown(const Report& report) {
   for (const CheckResult& result : report.verdict.results) {
     std::string observed = escape_markdown(result.summary);
     std::string limit;
+    const bool enforced = result.not_enforced.empty();
+    if (!enforced) observed += escape_markdown(" Reason: " + result.not_enforced);
     if (result.budget) {
       const BudgetText text = budget_text(*result.budget);
       limit = escape_markdown(fmt::format("{} ({})", text.limit, result.budget->source));
-      if (result.judgement == Judgement::kPass) observed = escape_markdown(text.observed);
+      if (enforced && result.judgement == Judgement::kPass) observed = escape_markdown(text.observed);
     }
-    out +=
-        fmt::format("| {} | {} | {} | {} |\n", sign(result.judgement), escape_markdown(result.check), observed, limit);
+    out += fmt::format("| {} | {} | {} | {} |\n", enforced ? sign(result.judgement) : "➖ not enforced",
+                       escape_markdown(result.check), observed, limit);
   }
   // In a block of code, whose fence no line of the command may end.
   if (!record.command.empty() && record.command.find_first_of("`\n\r") == std::string::npos) {

@@ -74,13 +74,16 @@ std::string checks_text(const Verdict& verdict) {
   const std::uint64_t failed = count(Judgement::kFail);
   const std::uint64_t inconclusive = count(Judgement::kInconclusive);
   if (all == 0) return "No check was made";
-  if (failed + inconclusive == 0) return fmt::format("{} of {} passed", all, plural(all, "check"));
+  const auto not_enforced = static_cast<std::uint64_t>(
+      std::ranges::count_if(verdict.results, [](const CheckResult& result) { return !result.not_enforced.empty(); }));
   std::string text;
+  if (failed + inconclusive == 0) text = fmt::format("{} of {} passed", all - not_enforced, plural(all, "check"));
   if (failed > 0) text = fmt::format("{} of {} failed", failed, plural(all, "check"));
   if (inconclusive > 0) {
     text += failed > 0 ? fmt::format(", {} inconclusive", inconclusive)
                        : fmt::format("{} of {} inconclusive", inconclusive, plural(all, "check"));
   }
+  if (not_enforced > 0) text += fmt::format(", {} not enforced", not_enforced);
   return text;
 }
 

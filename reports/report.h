@@ -40,7 +40,7 @@ struct Conclusion {
 };
 [[nodiscard]] Conclusion conclude(const Report& report);
 
-// "6 of 6 checks passed", "2 of 6 checks failed, 1 inconclusive".
+// "6 of 6 checks passed", "2 of 6 checks failed, 1 inconclusive", "5 of 6 checks passed, 1 not enforced".
 [[nodiscard]] std::string checks_text(const Verdict& verdict);
 
 // The components that a stand-in played, in order, and the engines that were broken on purpose.

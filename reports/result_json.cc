@@ -1,4 +1,5 @@
 #include "harness/document/json_value.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 
 namespace chamber {
@@ -18,6 +19,8 @@ struct Document {
   RunRecord run;
   Verdict verdict;
   Timeline observed;
+  std::string known_defect;
+  std::vector<DefectFinding> known_defects;
 
   [[nodiscard]] int code() const { return exit_code(conclusion.judgement); }
 };
@@ -58,7 +61,7 @@ Shape<WorkloadTimeline> workload_shape() {
   return workload.required("errors", &W::errors, many(error_shape()), "");
 }
 
-Shape<FaultSpan> fault_shape() {
+Shape<FaultSpan> fault_span_shape() {
   using F = FaultSpan;
   Object<F> fault("a fault");
   fault.required("name", &F::name, any_text(), "").required("start_s", &F::start_s, any_number(), "");
@@ -80,11 +83,24 @@ Shape<Timeline> observed_shape() {
       .required("origin", &T::origin_wall, any_text(), "")
       .required("complete", &T::complete, flag(), "false: the history was cut short.")
       .required("workloads", &T::workloads, many(workload_shape()), "")
-      .required("faults", &T::faults, many(fault_shape()), "")
+      .required("faults", &T::faults, many(fault_span_shape()), "")
       .required("roles", &T::roles, many(role), "");
 }
 
-Shape<Document> make_shape() {
+Shape<DefectFinding> defect_finding_shape() {
+  const Shape<DefectOutcome> outcome = document::choice<DefectOutcome>(
+      "an outcome",
+      {{"reproduced", DefectOutcome::kReproduced, "One of its checks failed on an affected version."},
+       {"not reproduced", DefectOutcome::kNotReproduced, "None of its checks failed on an affected version."},
+       {"passes outside", DefectOutcome::kPassesOutside, "The run passed on a version that is not affected."},
+       {"not applicable", DefectOutcome::kNotApplicable, "The run did not pass, and its version is not affected."},
+       {"version unknown", DefectOutcome::kVersionUnknown, "The run records no version of the server."}});
+  return Object<DefectFinding>("the outcome of a known defect")
+      .required("outcome", &DefectFinding::outcome, outcome, "")
+      .required("text", &DefectFinding::text, any_text(), "");
+}
+
+Shape<Document> make_document_shape() {
   using D = Document;
   Object<D> shape("a result", "What one run of chamber comes to. Times ending in _s are seconds.");
   add_format(shape, "chamber-result/1");
@@ -98,11 +114,15 @@ Shape<Document> make_shape() {
       "What no check sees: an early end, a failed clean-up, a secret in an artifact.");
   return shape.required("run", &D::run, run_record_shape(), "")
       .required("verdict", &D::verdict, verdict_shape(), "")
-      .required("observed", &D::observed, observed_shape(), "");
+      .required("observed", &D::observed, observed_shape(), "")
+      .optional("known_defect", &D::known_defect, any_text(),
+                "The declared defects that explain every failed check; empty for a pass and for an ordinary failure.")
+      .optional("known_defects", &D::known_defects, many(defect_finding_shape()),
+                "The outcome of each entry of run.known_defects, in the same order.");
 }
 
 const Shape<Document>& document_shape() {
-  static const Shape<Document> kShape = make_shape();
+  static const Shape<Document> kShape = make_document_shape();
   return kShape;
 }
 
@@ -110,7 +130,8 @@ const Shape<Document>& document_shape() {
 
 std::string render_json(const Report& report) {
   const nlohmann::json json =
-      write_json(document_shape(), {conclude(report), report.record, report.verdict, report.timeline});
+      write_json(document_shape(), {conclude(report), report.record, report.verdict, report.timeline,
+                                    known_defect_of(report), defect_findings(report)});
   return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 

@@ -129,6 +129,18 @@ Shape<RunRecord::Platform> platform_shape() {
       .required("why_stretched", &P::why_stretched, any_text(), "");
 }
 
+Shape<RunRecord::KnownDefect> known_defect_shape() {
+  using K = RunRecord::KnownDefect;
+  return Object<K>("a known defect")
+      .required("server", &K::server, any_text(), "")
+      .required("versions", &K::versions, any_text(), "The affected versions.")
+      .required("checks", &K::checks, texts(), "The checks that it makes fail.")
+      .required("about", &K::about, any_text(), "")
+      .required("upstream", &K::upstream, any_text(), "")
+      .required("ran", &K::ran, any_text(), "The server's version in this run; empty when it is not known.")
+      .required("affected", &K::affected, flag(), "The version that ran is one of the affected ones.");
+}
+
 Shape<RunRecord> make_shape() {
   using R = RunRecord;
   using C = R::Cleanup;
@@ -160,7 +172,10 @@ Shape<RunRecord> make_shape() {
       .optional("cleanup", &R::cleanup, cleanup, "")
       .optional("secrets", &R::secrets, search, "")
       .optional("incomplete", &R::incomplete, any_text(), "Why the run ended early.")
-      .optional("platform", &R::platform, platform_shape(), "");
+      .optional("platform", &R::platform, platform_shape(), "")
+      .optional("known_defects", &R::known_defects, many(known_defect_shape()),
+                "The defects that the scenario declares.")
+      .optional("broken_on_purpose", &R::broken_on_purpose, flag(), "The scenario ran with --broken.");
 }
 
 }  // namespace

@@ -114,6 +114,17 @@ struct RunRecord {
     std::string why_stretched = {};  // empty: they were not
   };
 
+  // A defect of a server that the scenario declares. known_defects.h compares it with the verdict.
+  struct KnownDefect {
+    std::string server;               // "minio", as in fixtures/servers.yaml
+    std::string versions;             // the affected ones: ">=RELEASE.2025-01-20"
+    std::vector<std::string> checks;  // that it makes fail; a kind stands for each of its checks
+    std::string about;
+    std::string upstream = {};  // "minio/minio#18395"; may be empty
+    std::string ran = {};       // the server's version in this run; empty: not known
+    bool affected = false;      // `ran` is one of `versions`
+  };
+
   std::string run;  // id
   Scenario scenario;
   Stack stack;
@@ -133,6 +144,8 @@ struct RunRecord {
   std::optional<SecretSearch> secrets;    // none: not done when the record was written
   std::optional<std::string> incomplete;  // why the run ended early
   std::optional<Platform> platform;       // none: every component was ours
+  std::vector<KnownDefect> known_defects;
+  bool broken_on_purpose = false;  // the scenario ran with --broken
 };
 
 inline constexpr std::string_view kStandIn = "standin";

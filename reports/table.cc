@@ -2,6 +2,7 @@
 
 #include "reports/escape.h"
 #include "reports/figures.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 #include "reports/stand_in.h"
 
@@ -60,9 +61,12 @@ std::string_view sign(Judgement judgement) {
 }
 
 std::string check_lines(const Writer& writer, const CheckResult& result) {
-  std::string label = fmt::format("{} {}", sign(result.judgement), to_string(result.judgement));
+  const bool enforced = result.not_enforced.empty();
+  std::string label =
+      enforced ? fmt::format("{} {}", sign(result.judgement), to_string(result.judgement)) : "- not enforced";
   label.append(kJudgementWidth - std::min(kJudgementWidth, columns(label)), ' ');
-  std::string out = fmt::format("  {} {}", writer.judged(result.judgement, label), escape_terminal(result.check));
+  std::string out = fmt::format("  {} {}", writer.judged(enforced ? result.judgement : Judgement::kInconclusive, label),
+                                escape_terminal(result.check));
   if (result.budget) {
     const BudgetText text = budget_text(*result.budget);
     out += fmt::format("  {} {}", writer.bold(escape_terminal(text.observed)),
@@ -71,6 +75,7 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   out += "\n";
   constexpr std::size_t kIndent = kJudgementWidth + 3;
   out += writer.wrapped(result.summary, kIndent);
+  if (!enforced) out += writer.wrapped("Reason: " + result.not_enforced, kIndent);
   if (result.judgement == Judgement::kPass) return out;
   const std::size_t lines = std::min(result.evidence.size(), writer.evidence_lines());
   for (std::size_t i = 0; i < lines; ++i) {
@@ -82,13 +87,11 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   return out;
 }
 
-std::string last_line(const Writer& writer, Judgement judgement, const Verdict& verdict, bool is_broken = false) {
+std::string last_line(const Writer& writer, Judgement judgement, const Verdict& verdict, std::string_view remark = {}) {
   const std::string_view word = judgement == Judgement::kPass   ? "PASS"
                                 : judgement == Judgement::kFail ? "FAIL"
                                                                 : "INCONCLUSIVE";
-  const bool as_it_must = is_broken && judgement == Judgement::kFail;
-  return fmt::format("{}{}  {}\n", writer.judged(judgement, word),
-                     as_it_must ? ", as it must: this run is broken on purpose" : "", checks_text(verdict));
+  return fmt::format("{}{}  {}\n", writer.judged(judgement, word), remark, checks_text(verdict));
 }
 
 }  // namespace
@@ -113,7 +116,12 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
                        writer.judged(Judgement::kInconclusive, "! stand-in     "), escape_terminal(component));
     out += writer.wrapped(source_of_stand_in(record, component), 18);
   }
-  out += last_line(writer, conclusion.judgement, report.verdict, options.is_broken);
+  for (const DefectFinding& finding : defect_findings(report)) out += writer.wrapped(finding.text, 2);
+  std::string_view remark = known_defect_of(report).empty() ? "" : ", known defect";
+  if (options.is_broken && conclusion.judgement == Judgement::kFail) {
+    remark = ", as it must: this run is broken on purpose";
+  }
+  out += last_line(writer, conclusion.judgement, report.verdict, remark);
   for (const std::string& reason : conclusion.reasons) out += writer.wrapped(reason, 2);
   return out;
 }

@@ -17,6 +17,7 @@
 #include "harness/session/run_artifacts.h"
 #include "harness/session/team_platform.h"
 #include "harness/session/wire_format.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 #include "reports/report.h"
 #include "scenarios/language/cell_stack.h"
@@ -31,9 +32,9 @@ using nlohmann::json;
 namespace {
 
 // Of the variant that is broken on purpose: 0 when the checks that must fail did. Anything else means that they can't
-// be trusted with what is not broken.
+// be trusted with what is not broken. A failure that a known defect explains does not count as noticed.
 int conclude_broken(const language::Plan& plan, const Report& report, Progress& progress) {
-  const auto [judgement, missed] = noticed(plan, report.verdict);
+  const auto [judgement, missed] = noticed(plan, without_known_failures(report));
   if (judgement == Judgement::kPass) {
     progress.line(fmt::format("broken as stated, and noticed: {}", fmt::join(*plan.fails_when->checks, ", ")));
   } else {

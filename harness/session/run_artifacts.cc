@@ -14,6 +14,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/process/isolation.h"
 #include "harness/session/wire_format.h"
+#include "reports/known_defects.h"
 #include "reports/render.h"
 #include "reports/report.h"
 
@@ -87,6 +88,7 @@ RunRecord record_of(const ArtifactRequest& request) {
   record.started = request.started;
   record.duration_s = seconds(request.outcome.load_length);
   record.command = request.command;
+  record.broken_on_purpose = plan.is_broken;
   record.host = host();
   for (const EngineInfo& engine : request.platform.engines()) {
     record.engines.push_back({engine.component, engine.engine, engine.version, engine.source, engine.nodes});
@@ -181,8 +183,23 @@ RunRecord::Engine harness_engine(const std::string& broken) {
   return engine;
 }
 
+Result<std::vector<RunRecord::KnownDefect>> known_defects_of(const language::Plan& plan,
+                                                             const std::vector<RunRecord::Engine>& engines) {
+  std::vector<RunRecord::KnownDefect> defects;
+  for (const language::KnownDefect& declared : plan.known_defects) {
+    RunRecord::KnownDefect defect{.server = *declared.server,
+                                  .versions = *declared.versions,
+                                  .checks = *declared.checks,
+                                  .about = *declared.about,
+                                  .upstream = declared.upstream ? **declared.upstream : ""};
+    defects.push_back(CHAMBER_TRY(with_version_that_ran(std::move(defect), engines)));
+  }
+  return defects;
+}
+
 Result<void> write_artifacts(const ArtifactRequest& request) {
   RunRecord record = record_of(request);
+  record.known_defects = CHAMBER_TRY(known_defects_of(request.plan, record.engines));
   CHAMBER_CHECK(write_whole(request.folder / "plan.json", language::to_json(request.plan).dump(2)));
   const Verdict verdict = with(request.outcome.verdict, CHAMBER_TRY(no_secret_leaked(request)));
   CHAMBER_CHECK(write_whole(request.folder / kVerdictFile, to_json(verdict).dump(2)));

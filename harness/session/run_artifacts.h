@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "fixtures/platform/platform.h"
 #include "reports/run_record.h"
@@ -28,6 +29,10 @@ inline constexpr const char* kNoSecretLeaked = "no_secret_leaked";
 // The harness among the engines of a run: every report then tells its version, and readers of any age know the form.
 // `broken`: what is broken in it on purpose, or kNotBroken.
 [[nodiscard]] RunRecord::Engine harness_engine(const std::string& broken);
+
+// The plan's known defects, each with the version of its server that ran.
+[[nodiscard]] Result<std::vector<RunRecord::KnownDefect>> known_defects_of(
+    const language::Plan& plan, const std::vector<RunRecord::Engine>& engines);
 
 // run.json (without the clean-up, which is not done yet), plan.json, verdict.json, and the reports as they would be
 // now; then searches all of it, and the cell's logs, for every secret.

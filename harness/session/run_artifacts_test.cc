@@ -33,5 +33,20 @@ TEST(RunArtifacts, TellThatTheHarnessIsBroken) {
   EXPECT_THAT(stand_ins(record), ElementsAre("chamber (broken: check_throws)"));
 }
 
+TEST(RunArtifacts, RecordThePlansKnownDefectsWithTheVersionThatRan) {
+  language::KnownDefect declared;
+  declared.server.value = "patroni";
+  declared.versions.value = "<4.1";
+  declared.checks.value = {"nodes recovered"};
+  declared.about.value = "A former primary does not rejoin.";
+  language::Plan plan;
+  plan.known_defects = {declared};
+  const auto defects = known_defects_of(plan, {{"postgres", "postgresql+patroni", "15.20 + 3.1.2", "", {}}});
+  ASSERT_TRUE(defects) << defects.error().message();
+  EXPECT_EQ(defects->at(0).ran, "3.1.2");
+  EXPECT_TRUE(defects->at(0).affected);
+  EXPECT_THAT(defects->at(0).checks, ElementsAre("nodes recovered"));
+}
+
 }  // namespace
 }  // namespace chamber
