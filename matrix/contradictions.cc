@@ -80,6 +80,10 @@ std::string cases_digest(const MatrixResult& result) {
     digest.add(test.required ? "required" : "");
     digest.add(test.says);
   }
+  for (const LeftOut& group : result.left_out) {
+    if (!group.required) continue;
+    for (const SkippedCase& skipped : *group.required) digest.add(skipped.id);
+  }
   return digest.text();
 }
 

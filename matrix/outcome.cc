@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "matrix/violations.h"
 
@@ -52,6 +53,11 @@ Facts facts_of(const nlohmann::json& result) {
   for (const nlohmann::json& check : result.at("verdict").at("results")) {
     const auto name = check.at("check").get<std::string>();
     if (check.at("judgement") == "fail" && is_of_safety(name)) facts.violations.push_back(name);
+    if (const std::string reason = check.value("not_enforced", ""); !reason.empty()) {
+      facts.not_enforced.push_back(
+          fmt::format("{} is not enforced ({}): {}", name, reason, check.at("summary").get<std::string>()));
+      continue;  // its budget does not count either
+    }
     const nlohmann::json budget = check.value("budget", nlohmann::json());
     if (!budget.is_object()) continue;
     BudgetSeen seen{budget.at("name"), budget.at("limit"), budget.at("observed"), budget.at("unit"), false};
@@ -59,6 +65,9 @@ Facts facts_of(const nlohmann::json& result) {
     const bool within = budget.at("upper").get<bool>() ? seen.observed <= seen.limit : seen.observed >= seen.limit;
     seen.kept = within && check.at("judgement") == "pass";
     facts.budgets.push_back(std::move(seen));
+  }
+  for (const nlohmann::json& defect : result.value("known_defects", nlohmann::json::array())) {
+    facts.known_defects.push_back(defect.at("text"));
   }
   const nlohmann::json& observed = result.at("observed");
   for (const nlohmann::json& workload : observed.at("workloads"))
@@ -83,7 +92,6 @@ const nlohmann::json* telling_check(const nlohmann::json& results, const Attempt
 }
 
 void explain(const nlohmann::json& result, Attempt& attempt) {
-  if (attempt.status == Status::kPassed) return;
   const auto reasons = result.at("reasons").get<std::vector<std::string>>();
   if (const nlohmann::json* const found = telling_check(result.at("verdict").at("results"), attempt);
       found != nullptr) {
@@ -100,6 +108,42 @@ void explain(const nlohmann::json& result, Attempt& attempt) {
   }
   attempt.why = shortened(reasons.empty() ? "no check says why" : reasons.front());
   attempt.cause = without_numbers(attempt.why);
+}
+
+// Corrupt data and leaked secrets are violations even when a service check, or no check at all, reported them.
+void add_unchecked_violations(const nlohmann::json& result, Attempt& attempt) {
+  const auto add = [&](std::string name, const std::string& finding) {
+    if (attempt.facts.violations.empty()) {
+      attempt.evidence = {std::exchange(attempt.why, shortened(name + ": " + finding))};
+      attempt.cause = without_numbers(attempt.why);
+    }
+    if (std::ranges::find(attempt.facts.violations, name) == attempt.facts.violations.end()) {
+      attempt.facts.violations.push_back(std::move(name));
+    }
+  };
+  for (const nlohmann::json& workload : result.at("observed").at("workloads")) {
+    for (const nlohmann::json& error : workload.value("errors", nlohmann::json::array())) {
+      const auto name = error.at("error").get<std::string>();
+      if (!is_corruption(name)) continue;
+      add("errors " + workload.at("name").get<std::string>(),
+          fmt::format("{} operations ended with the error '{}'", error.at("count").get<std::uint64_t>(), name));
+    }
+  }
+  const nlohmann::json leaks = result.value("/run/secrets/found"_json_pointer, nlohmann::json::array());
+  if (!leaks.empty()) add("no_secret_leaked", leaks.front().get<std::string>());
+}
+
+// The failed checks become the evidence. They are not violations, because the gate has its own rule for them.
+void mark_known_defect(const nlohmann::json& result, Attempt& attempt) {
+  attempt.status = Status::kKnownDefect;
+  attempt.facts.violations.clear();
+  attempt.why = shortened(result.at("known_defect").get<std::string>());
+  attempt.cause = attempt.why;
+  for (const nlohmann::json& check : result.at("verdict").at("results")) {
+    if (check.at("judgement") != "fail") continue;
+    attempt.evidence.push_back(
+        shortened(check.at("check").get<std::string>() + ": " + check.at("summary").get<std::string>()));
+  }
 }
 
 // The last line that says something; the harness's own message when there is one.
@@ -194,7 +238,12 @@ Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_vi
     attempt.status = status_of(result.at("judgement").get<std::string>());
     attempt.facts = facts_of(result);
     attempt.started = result.at("run").at("started").get<std::string>();
-    explain(result, attempt);
+    if (attempt.status == Status::kFailed && !result.value("known_defect", "").empty()) {
+      mark_known_defect(result, attempt);
+    } else if (attempt.status != Status::kPassed) {
+      explain(result, attempt);
+      add_unchecked_violations(result, attempt);
+    }
     return attempt;
   } catch (const nlohmann::json::exception& problem) {
     return fail(ErrorKind::kInput, "{}: {}", name, problem.what());

@@ -39,11 +39,22 @@ struct Case {
   [[nodiscard]] bool is_broken() const;
 };
 
+// A required case that `--only` removed from the plan. The gate counts it as not run.
+struct SkippedCase {
+  std::string id;
+  std::string scenario;
+};
+
 // Combinations that are not cases, by reason.
 struct LeftOut {
   std::string because;
   std::uint64_t count = 0;
   std::vector<std::string> examples;  // ids, a few
+  // Set when `--only` removed the group. Files of chamber 0.3.0 and earlier do not have it.
+  std::optional<std::vector<SkippedCase>> required = {};
+
+  // True when `--only` removed the group, false when the matrix file leaves it out.
+  [[nodiscard]] bool is_narrowing() const;
 };
 
 struct Plan {

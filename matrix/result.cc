@@ -22,7 +22,8 @@ using document::Object;
 using document::Shape;
 using document::texts;
 
-constexpr std::array<std::string_view, kStatuses> kNames = {"passed", "failed", "inconclusive", "error", "not run"};
+constexpr std::array<std::string_view, kStatuses> kNames = {"passed", "failed",  "inconclusive",
+                                                            "error",  "not run", "known defect"};
 constexpr std::string_view kResultFormat = "chamber-matrix/1";
 constexpr int kInterruptedCode = 130;  // as a shell has it: 128 + SIGINT
 
@@ -62,7 +63,10 @@ Shape<Facts> facts_shape() {
       .optional("violations", &F::violations, texts(),
                 "Checks of safety that failed; no later attempt makes up for them.")
       .required("seed", &F::seed, count<std::uint64_t>(), "")
-      .required("command", &F::command, any_text(), "Repeats the run.");
+      .required("command", &F::command, any_text(), "Repeats the run.")
+      .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
+      .optional("not_enforced", &F::not_enforced, texts(),
+                "Each check that ran but does not count, with the reason and its finding.");
 }
 
 const Shape<Attempt>& attempt_shape() {
@@ -131,10 +135,15 @@ Shape<MatrixResult> make_result_shape() {
   const Shape<Host> host = Object<Host>("a host")
                                .required("cpus", &Host::cpus, count<int>(), "")
                                .required("memory_mib", &Host::memory_mib, amount(), "");
-  const Shape<LeftOut> left_out = Object<LeftOut>("what is left out")
-                                      .required("because", &LeftOut::because, any_text(), "")
-                                      .required("count", &LeftOut::count, count<std::uint64_t>(), "")
-                                      .required("examples", &LeftOut::examples, texts(), "");
+  const Shape<SkippedCase> skipped = Object<SkippedCase>("a skipped case")
+                                         .required("id", &SkippedCase::id, any_text(), "")
+                                         .required("scenario", &SkippedCase::scenario, any_text(), "");
+  const Shape<LeftOut> left_out =
+      Object<LeftOut>("what is left out")
+          .required("because", &LeftOut::because, any_text(), "")
+          .required("count", &LeftOut::count, count<std::uint64_t>(), "")
+          .required("examples", &LeftOut::examples, texts(), "")
+          .optional("required", &LeftOut::required, many(skipped), "The required cases that --only removed.");
   const Shape<PairCount> pairs = Object<PairCount>("a count of pairs", "Pairs of values of two axes.")
                                      .required("all", &PairCount::all, count<std::uint64_t>(), "")
                                      .required("possible", &PairCount::possible, count<std::uint64_t>(), "")
@@ -170,10 +179,10 @@ const Shape<MatrixResult>& result_shape() {
   return kShape;
 }
 
-// Chamber 0.1.0 did not tell what was broken.
-void add_violations(const nlohmann::json& attempt, Attempt& read) {
-  const bool told = attempt.at("facts").contains("violations");
-  if (!told && read.status == Status::kFailed) read.facts.violations = violations_in(read.why);
+// Chamber 0.1.0 recorded no violations, and 0.3.0 left out corrupt data and nodes that never came back.
+void add_violations(Attempt& read) {
+  if (read.status != Status::kFailed || !read.facts.violations.empty()) return;
+  read.facts.violations = violations_in(read.why, read.evidence);
 }
 
 }  // namespace
@@ -182,8 +191,18 @@ std::string_view to_string(Status status) {
   return kNames.at(static_cast<std::size_t>(status));
 }
 
+bool is_expected(Status status) {
+  return status == Status::kPassed || status == Status::kKnownDefect;
+}
+
 std::string Facts::identity() const {
   return fmt::format("{} {} {} {} {}", seed, bring_up_s, load_s, operations, command);
+}
+
+bool Facts::is_broken_on_purpose() const {
+  return command.find(" --broken") != std::string::npos || std::ranges::any_of(engines, [](const std::string& engine) {
+           return engine.find("(broken: ") != std::string::npos;
+         });
 }
 
 const Attempt* CaseResult::telling() const {
@@ -213,7 +232,7 @@ int MatrixResult::exit_code() const {
   if (interrupted) return kInterruptedCode;
   if (count(Status::kFailed) > 0) return 1;
   if (count(Status::kError) > 0) return 3;
-  return cases.empty() || count(Status::kPassed) < cases.size() ? 4 : 0;
+  return cases.empty() || count(Status::kPassed) + count(Status::kKnownDefect) < cases.size() ? 4 : 0;
 }
 
 std::string_view MatrixResult::verdict() const {
@@ -261,18 +280,15 @@ std::string matrix_result_schema() {
 
 Result<Attempt> attempt_from_json(const nlohmann::json& value, std::string_view name) {
   Attempt attempt = CHAMBER_TRY(read_json(attempt_shape(), value).context(name));
-  add_violations(value, attempt);
+  add_violations(attempt);
   return attempt;
 }
 
 Result<MatrixResult> matrix_result_from_json(const nlohmann::json& value, std::string_view name) {
   MatrixResult result =
       CHAMBER_TRY(read_json(result_shape(), value).context(fmt::format("{} is no result of a matrix", name)));
-  for (std::size_t i = 0; i < result.cases.size(); ++i) {
-    CaseResult& test = result.cases[i];
-    for (std::size_t j = 0; j < test.attempts.size(); ++j) {
-      add_violations(value.at("cells")[i].at("attempts")[j], test.attempts[j]);
-    }
+  for (CaseResult& test : result.cases) {
+    for (Attempt& attempt : test.attempts) add_violations(attempt);
   }
   if (const std::string wrong = contradiction(result, value); !wrong.empty()) {
     return fail(ErrorKind::kInput, "{} contradicts itself: {}; right would be the file as `chamber matrix` wrote it",

@@ -20,9 +20,12 @@ enum class Status : std::uint8_t {
   kInconclusive,  // never a pass
   kError,         // the harness or its machine failed, or the case took longer than it may
   kNotRun,        // never a pass either; `why` says it
+  kKnownDefect,   // the run failed, but only in checks that a declared defect of the server's version explains
 };
-inline constexpr std::size_t kStatuses = 5;
+inline constexpr std::size_t kStatuses = 6;
 [[nodiscard]] std::string_view to_string(Status status);
+// True for a pass and for a known defect. Such a case is not retried and does not fail the matrix.
+[[nodiscard]] bool is_expected(Status status);
 
 // What clients of one workload saw outside of declared faults.
 struct Service {
@@ -54,11 +57,15 @@ struct Facts {
   std::vector<std::string> stand_ins;   // components that a stand-in played, or that were broken on purpose
   std::vector<std::string> violations;  // checks of safety that failed (violations.h)
   std::uint64_t seed = 0;
-  std::string command;  // repeats the run
+  std::string command;                          // repeats the run
+  std::vector<std::string> known_defects = {};  // one line for each declared defect, with its outcome in this run
+  std::vector<std::string> not_enforced = {};   // one line for each check that does not count, with reason and finding
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.
   [[nodiscard]] std::string identity() const;
+  // The figures of such a run say nothing about the real system.
+  [[nodiscard]] bool is_broken_on_purpose() const;
 };
 
 struct Attempt {
@@ -121,8 +128,8 @@ struct MatrixResult {
 
   [[nodiscard]] std::uint64_t count(Status status) const;
   [[nodiscard]] std::uint64_t flakes() const;
-  // 130 when it was interrupted; 0 when every case passed; 1 when one failed; else 3 when one had an error; else 4:
-  // inconclusive or not run.
+  // 130 when it was interrupted; 0 when every case passed or is a known defect; 1 when one failed; else 3 when one had
+  // an error; else 4: inconclusive or not run.
   [[nodiscard]] int exit_code() const;
   // That in a word, the same in every report: "pass", "fail", "error", "inconclusive", "interrupted".
   [[nodiscard]] std::string_view verdict() const;

@@ -103,6 +103,15 @@ TEST(MatrixResultFile, OfChamber010IsReadByTodaysRules) {
   EXPECT_THAT(read->cases[1].telling()->facts.violations, ElementsAre("no_lost_acks vault.register"));
 }
 
+TEST(Violations, IncludeCorruptionAndANodeThatNeverCameBack) {
+  EXPECT_TRUE(is_of_safety("nodes recovered"));
+  EXPECT_FALSE(is_of_safety("service restored vault.register"));
+  const std::string why = "errors w always: 37 of 900 failed in a way that is not allowed; never: torn object, timeout";
+  EXPECT_THAT(violations_in(why, {"37 NOT allowed: torn object, the first: …"}), ElementsAre("errors w always"));
+  EXPECT_TRUE(violations_in(why, {"37 NOT allowed: timeout, the first: …"}).empty());
+  EXPECT_THAT(violations_in("errors w: 37 torn objects"), ElementsAre("errors w"));
+}
+
 TEST(Violations, AreOfWhatHoldsOfTheData) {
   EXPECT_TRUE(is_of_safety("no_lost_acks vault.register"));
   EXPECT_FALSE(is_of_safety("outage vault.register"));

@@ -109,10 +109,10 @@ class Runner {
     std::string why_not;
   };
 
-  // A broken promise of safety is one, whatever another attempt would say.
+  // Neither a violation nor a known defect is retried: a later pass would not undo it.
   [[nodiscard]] bool is_done(const State& state) const {
     if (state.attempts.empty()) return false;
-    return status_of(state.attempts) == Status::kPassed || !state.attempts.back().facts.violations.empty() ||
+    return is_expected(status_of(state.attempts)) || !state.attempts.back().facts.violations.empty() ||
            static_cast<std::int64_t>(state.attempts.size()) > plan_.retries;
   }
 
@@ -320,7 +320,7 @@ class Runner {
     if (is_done(state)) {
       count(state);
       watcher_.ended(result(index));
-      if (options_.stop_at_first_failure && status_of(state.attempts) != Status::kPassed) {
+      if (options_.stop_at_first_failure && !is_expected(status_of(state.attempts))) {
         stopping_ = true;
         stopped_by_ = test.id;
       }

@@ -75,6 +75,8 @@ class MatrixRun : public testing::Test {
     lost["summary"] = "3 acknowledged writes are gone.";
     loses["verdict"]["results"].push_back(std::move(lost));
     std::ofstream(folder_ / "loses.json") << loses.dump();
+    loses["known_defect"] = "Writes get lost (vault <2)";
+    std::ofstream(folder_ / "known.json") << loses.dump();
     std::ofstream script(folder_ / "runner");
     script << "#!/bin/sh\nhere=" << folder_.string() << R"(
 what=$1; id=$2
@@ -84,6 +86,7 @@ finish() { mkdir -p "$out"; cp "$here/$1.json" "$out/result.json"; exit "$2"; }
 case $what in
   pass) finish pass 0 ;;
   fail) echo 'chamber: not this line'; finish fail 1 ;;
+  known) finish known 1 ;;
   doubt) finish inconclusive 4 ;;
   loses) if [ -e "$here/second-$id" ]; then finish pass 0; fi; : > "$here/second-$id"; finish loses 1 ;;
   broken) echo 'chamber: the disk is full' >&2; exit 3 ;;
@@ -180,6 +183,20 @@ TEST_F(MatrixRun, ALostWriteIsNotForgivenByASecondTry) {
   EXPECT_THAT(result.cases[0].telling()->facts.violations, ElementsAre("no_lost_acks vault.register"));
   EXPECT_EQ(result.exit_code(), 1);
   EXPECT_EQ(ran().size(), 1U) << "no other attempt could change it";
+}
+
+TEST_F(MatrixRun, AKnownDefectIsNotRetriedAndStopsNothing) {
+  add("a", "known", 2);
+  add("b", "pass");
+  plan_.retries = 1;
+  RunOptions one_by_one = options();
+  one_by_one.jobs = 1;
+  one_by_one.stop_at_first_failure = true;
+  const MatrixResult result = go(one_by_one);
+  EXPECT_THAT(ran(), ElementsAre("a", "b"));
+  EXPECT_EQ(result.cases[0].status, Status::kKnownDefect);
+  EXPECT_EQ(result.count(Status::kPassed), 1U);
+  EXPECT_EQ(result.exit_code(), 0);
 }
 
 TEST_F(MatrixRun, WhatCanNotBeRunIsNeverPassed) {

@@ -1,5 +1,6 @@
-// Which failed checks show that the system broke a promise about what it holds. A slow answer may be a slow machine's,
-// and a second try can show it; a write that was acknowledged and is gone stays gone, whatever the next try does.
+// Violations are the failures that a retry cannot undo. A slow answer may come from a slow machine, and a second
+// attempt can show that. A lost write, a corrupt object or a node that never came back counts whatever the next attempt
+// does.
 #pragma once
 
 #include <string>
@@ -8,10 +9,14 @@
 
 namespace chamber::matrix {
 
-// `check`: as verdicts name it, "no_lost_acks vault.register".
+// True when a failure of this check is a violation. `check` is named as in a verdict: "no_lost_acks vault.register".
 [[nodiscard]] bool is_of_safety(std::string_view check);
 
-// Of an attempt that chamber 0.1.0 wrote, which has only its reason: "CHECK WORKLOAD: what was found".
-[[nodiscard]] std::vector<std::string> violations_in(std::string_view why);
+// True when an operation with this class of error, such as "torn object", returned corrupt data.
+[[nodiscard]] bool is_corruption(std::string_view error);
+
+// Finds the violation of a stored attempt from its reason, "CHECK WORKLOAD: finding", and its evidence.
+[[nodiscard]] std::vector<std::string> violations_in(std::string_view why,
+                                                     const std::vector<std::string>& evidence = {});
 
 }  // namespace chamber::matrix

@@ -4,11 +4,15 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "harness/document/parse.h"
+#include "reports/figures.h"
 #include "reports/gate_rules.h"
+#include "reports/matrix_report.h"
 
 namespace chamber {
 namespace {
@@ -51,9 +55,14 @@ void check_names(const Gate& gate, const Node&, Mistakes& mistakes) {
     if (names.insert(rule.title()).second) continue;
     mistakes.add(rule.kind.source, fmt::format("there is a rule {} already; give this one a `name`", rule.title()));
   }
-  const std::vector<std::string> known(names.begin(), names.end());
+  std::vector<std::string> known(names.begin(), names.end());
+  known.emplace_back(kKnownDefectsRule);
   for (const Waiver& waiver : gate.waivers) {
     if (names.contains(*waiver.rule)) continue;
+    if (*waiver.rule == kKnownDefectsRule) {
+      if (waiver.cases.empty()) mistakes.add(waiver.rule.source, "a waiver of known_defects must name its `cells`");
+      continue;
+    }
     mistakes.add(waiver.rule.source, fmt::format("no rule is called {}{}", document::quote(*waiver.rule),
                                                  document::did_you_mean(*waiver.rule, known)));
   }
@@ -69,6 +78,35 @@ std::string words_of(const Waiver& waiver) {
   return fmt::format("{} is waived{} until {}: {} ({})", *waiver.rule,
                      waiver.cases.empty() ? "" : fmt::format(" for {}", fmt::join(waiver.cases, ", ")),
                      to_string(*waiver.until), waiver.reason, waiver.owner);
+}
+
+std::string flake_text(const CaseResult& test) {
+  std::vector<std::string> earlier;
+  for (const matrix::Attempt& attempt : test.attempts) {
+    if (&attempt == test.telling()) continue;
+    earlier.push_back(fmt::format("attempt {} {}: {}", attempt.number, to_string(attempt.status), attempt.why));
+  }
+  return fmt::format("{}: {}", test.id, fmt::join(earlier, "; "));
+}
+
+// Results from different days or machines may have run on different versions, and the gate adds them all up.
+std::vector<std::string> versions_that_ran(const std::vector<CaseResult>& cases) {
+  std::map<std::string, std::map<std::string, std::uint64_t>> runs;
+  for (const CaseResult& test : cases) {
+    for (const matrix::Attempt& attempt : test.attempts) {
+      for (const std::string& engine : attempt.facts.engines) {
+        if (const auto split = component_and_version(engine)) ++runs[split->first][split->second];
+      }
+    }
+  }
+  std::vector<std::string> lines;
+  for (const auto& [component, by_version] : runs) {
+    std::vector<std::string> parts;
+    for (const auto& [version, count] : by_version)
+      parts.push_back(fmt::format("{} ({})", version, plural(count, "run")));
+    lines.push_back(fmt::format("{} {}", component, fmt::join(parts, ", ")));
+  }
+  return lines;
 }
 
 // What a waiver did for its rule.
@@ -88,11 +126,13 @@ class Judge {
   GateResult judge() {
     GateResult result{.gate = *gate_.name, .about = *gate_.about, .judged = to_string(today_), .pass = true};
     result.sources = evidence_.sources;
-    for (const GateRule& rule : gate_.rules) {
-      result.rules.push_back(judge(rule));
-      result.pass = result.pass && result.rules.back().verdict != RuleVerdict::kFail;
-    }
+    result.versions = versions_that_ran(evidence_.cases);
+    for (const GateRule& rule : gate_.rules) result.rules.push_back(judge(rule));
+    if (std::optional<RuleResult> defects = judge_known_defects()) result.rules.push_back(*std::move(defects));
+    result.pass =
+        std::ranges::none_of(result.rules, [](const RuleResult& rule) { return rule.verdict == RuleVerdict::kFail; });
     for (const CaseResult* const test : cases_) {
+      if (gate::was_retried(*test)) result.flakes.push_back(flake_text(*test));
       if (test->required || test->status == matrix::Status::kPassed) continue;
       result.not_required.push_back(text_of(gate::offender(*test)));
     }
@@ -115,20 +155,40 @@ class Judge {
     gate::Finding finding = kind->look(rule, cases, around_);
     if (cases.empty()) finding = {.holds = false, .evidence = "there is no case", .offenders = {}};
     if (cases.empty() && rule.cases) finding.evidence += " that fits " + *rule.cases;
-    RuleResult result{.rule = rule.title(), .says = kind->says(rule)};
-    result.evidence = finding.evidence;
+    rule_notes_.insert(rule_notes_.end(), finding.notes.begin(), finding.notes.end());
+    RuleResult result = result_of(rule.title(), kind->says(rule), finding);
+    const auto holds_for = [&](const gate::Cases& rest) {
+      return !rest.empty() && kind->look(rule, rest, around_).holds;
+    };
+    if (!finding.holds) waive(holds_for, cases, finding, result);
+    return result;
+  }
+
+  // The rule is shown only when a case has a known defect.
+  std::optional<RuleResult> judge_known_defects() {
+    const gate::Finding finding = gate::known_defects({}, cases_, around_);
+    if (finding.holds) return std::nullopt;
+    RuleResult result =
+        result_of(std::string(kKnownDefectsRule),
+                  "No case failed with a known defect, unless a waiver of known_defects names it", finding);
+    waive([&](const gate::Cases& rest) { return gate::known_defects({}, rest, around_).holds; }, cases_, finding,
+          result);
+    return result;
+  }
+
+  static RuleResult result_of(std::string rule, std::string says, const gate::Finding& finding) {
+    RuleResult result{.rule = std::move(rule), .says = std::move(says), .evidence = finding.evidence};
     for (const gate::Offender& offender : finding.offenders) result.offenders.push_back(text_of(offender));
     result.verdict = finding.holds ? RuleVerdict::kPass : RuleVerdict::kFail;
-    if (!finding.holds) waive(rule, *kind, cases, finding, result);
     return result;
   }
 
   // A broken rule is waived when it holds for the cases that no waiver in force names, or when one is for all of it.
-  void waive(const GateRule& rule, const gate::RuleKind& kind, const gate::Cases& cases, const gate::Finding& finding,
-             RuleResult& result) {
+  void waive(const std::function<bool(const gate::Cases&)>& holds_for, const gate::Cases& cases,
+             const gate::Finding& finding, RuleResult& result) {
     std::vector<std::size_t> waivers;
     for (std::size_t i = 0; i < gate_.waivers.size(); ++i) {
-      if (*gate_.waivers[i].rule == rule.title() && *gate_.waivers[i].until >= today_) waivers.push_back(i);
+      if (*gate_.waivers[i].rule == result.rule && *gate_.waivers[i].until >= today_) waivers.push_back(i);
     }
     const auto whole =
         std::find_if(waivers.begin(), waivers.end(), [&](std::size_t i) { return gate_.waivers[i].cases.empty(); });
@@ -137,7 +197,7 @@ class Judge {
       for (const std::size_t i : used) {
         std::erase_if(rest, [&](const CaseResult* test) { return waives(gate_.waivers[i], *test); });
       }
-      return !rest.empty() && kind.look(rule, rest, around_).holds;
+      return holds_for(rest);
     };
     if (holds(waivers)) {
       waivers = as_few_as_it_takes(waivers, holds);
@@ -188,6 +248,9 @@ class Judge {
 
   [[nodiscard]] std::vector<std::string> notes() const {
     std::vector<std::string> notes = evidence_.notes;
+    for (const std::vector<std::string>& more : {rule_notes_, case_notices(evidence_.cases)}) {
+      notes.insert(notes.end(), more.begin(), more.end());
+    }
     for (std::size_t i = 0; i < gate_.waivers.size(); ++i) {
       const Waiver& waiver = gate_.waivers[i];
       const std::string whose = fmt::format("The waiver of {} by {}", *waiver.rule, waiver.owner);
@@ -212,6 +275,7 @@ class Judge {
   const gate::Surroundings around_;
   gate::Cases cases_;
   std::vector<Use> uses_;
+  std::vector<std::string> rule_notes_;
 };
 
 }  // namespace
@@ -223,7 +287,8 @@ Shape<Gate> gate_shape() {
                                                                  [](const GateRule& one) { return *one.kind; });
   const Shape<Waiver> waiver =
       Object<Waiver>("a waiver", "Lets a rule be broken until a day; shown wherever the gate is.")
-          .required("rule", &Waiver::rule, document::text(100), "The name of the rule.")
+          .required("rule", &Waiver::rule, document::text(100),
+                    "The name of the rule, or known_defects, which every gate has.")
           .optional("cells", &Waiver::cases, document::list_of(document::text(200), "a list of patterns", 1),
                     "Only for cases whose id fits one of these; the whole rule when left out.")
           .required("owner", &Waiver::owner, words_shape(100), "Who answers for it.")

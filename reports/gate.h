@@ -10,7 +10,8 @@
 //   waivers:
 //     - {rule: availability, cells: [staging.*], owner: Ada, reason: disk of the runner, until: 2026-12-31}
 //
-// A rule for which nothing was measured fails: nobody knows that it holds.
+// A rule for which nothing was measured fails: nobody knows that it holds. Every gate also has the rule known_defects,
+// without listing it.
 #pragma once
 
 #include <cstdint>
@@ -26,6 +27,9 @@
 #include "reports/gate_evidence.h"
 
 namespace chamber {
+
+// The rule that every gate has: no case failed with a known defect. A waiver for it must name its cases.
+inline constexpr std::string_view kKnownDefectsRule = "known_defects";
 
 // What happens now and then in production, as cases of the matrix have it.
 struct GateHarm {
@@ -88,6 +92,8 @@ struct GateResult {
   std::vector<std::string> sources = {};  // what was judged, and from when it is
   std::vector<RuleResult> rules = {};
   std::vector<std::string> not_required = {};  // cases that did not pass, and which nobody requires
+  std::vector<std::string> flakes = {};        // cases that needed a retry, each with its earlier attempts
+  std::vector<std::string> versions = {};      // one line for each component: "vault 1.21.0 (24 runs)"
   std::vector<std::string> notes = {};         // waivers in use, run out or not needed, and what the results can't show
 };
 

@@ -41,6 +41,7 @@ class Collector {
     for (const GivenResult& one : given) {
       if (one.single) CHAMBER_CHECK(add_run(one));
     }
+    for (const GivenResult& one : given) add_skipped(one, given);
     for (const GivenResult& one : given) tell(one);
     for (Entry& entry : entries_) evidence_.cases.push_back(std::move(entry.test));
     return std::move(evidence_);
@@ -54,6 +55,7 @@ class Collector {
 
   Result<void> add_matrix(const GivenResult& given) {
     for (const CaseResult& test : given.result.cases) {
+      of_matrix_.emplace(given.result.matrix, test.id);
       std::vector<std::size_t>& same_case = of_plan_[plan_of(given.result) + " " + test.id];
       const auto known = std::find_if(same_case.begin(), same_case.end(),
                                       [&](std::size_t index) { return overlap(entries_[index].test, test); });
@@ -142,6 +144,33 @@ class Collector {
                 entry.from, given.name);
   }
 
+  // A required case that `--only` removed did not run, unless another result of the same matrix has it.
+  void add_skipped(const GivenResult& given, const std::vector<GivenResult>& all) {
+    const std::string& name = given.result.matrix;
+    const auto add = [&](const matrix::SkippedCase& skipped, std::string why) {
+      if (!of_matrix_.emplace(name, skipped.id).second) return;
+      CaseResult test{.id = skipped.id, .values = {skipped.scenario}, .required = true, .why = std::move(why)};
+      entries_.push_back({std::move(test), given.name});
+    };
+    for (const matrix::LeftOut& group : given.result.left_out) {
+      if (!group.is_narrowing()) continue;
+      if (group.required) {
+        for (const matrix::SkippedCase& skipped : *group.required) add(skipped, "--only left it out");
+      } else if (!has_whole_matrix(all, name)) {
+        add({"the rest of " + name, "unknown"},
+            fmt::format("--only left out {}, and this older result does not record which of them are required",
+                        plural(group.count, "case")));
+      }
+    }
+  }
+
+  static bool has_whole_matrix(const std::vector<GivenResult>& all, const std::string& name) {
+    return std::ranges::any_of(all, [&](const GivenResult& one) {
+      return !one.single && one.result.matrix == name &&
+             std::ranges::none_of(one.result.left_out, &matrix::LeftOut::is_narrowing);
+    });
+  }
+
   void note_runs() {
     for (std::size_t i = 0; i < entries_.size(); ++i) {
       for (const Attempt& attempt : entries_[i].test.attempts) runs_.emplace(attempt.facts.identity(), i);
@@ -166,6 +195,16 @@ class Collector {
                                              : fmt::format("{}: {} of {} (plan {}), {}", given.name,
                                                            plural(result.cases.size(), "case"), result.matrix,
                                                            result.digest, when));
+    std::uint64_t excluded = 0;
+    for (const matrix::LeftOut& group : result.left_out) {
+      if (group.is_narrowing()) {
+        evidence_.notes.push_back(
+            fmt::format("{}: --only left out {} ({}).", given.name, plural(group.count, "case"), group.because));
+      } else {
+        excluded += group.count;
+      }
+    }
+    if (excluded > 0) evidence_.sources.back() += "; the matrix file leaves out " + plural(excluded, "combination");
     if (!given.single && !scenarios_told) {
       evidence_.notes.push_back(fmt::format(
           "{} does not tell what its scenarios said when they were run, as results of chamber 0.1.0.", given.name));
@@ -177,6 +216,7 @@ class Collector {
   Evidence evidence_;
   std::vector<Entry> entries_;
   std::map<std::string, std::vector<std::size_t>> of_plan_;  // entries by plan and case
+  std::set<std::pair<std::string, std::string>> of_matrix_;  // the matrix's name and the id of each case
   std::map<std::string, std::size_t> runs_;                  // entries by what only that run can have measured
 };
 

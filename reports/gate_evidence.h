@@ -9,6 +9,7 @@
 #include "harness/base/result.h"
 #include "matrix/result.h"
 #include "reports/regression.h"
+#include "reports/versions.h"
 
 namespace chamber {
 
@@ -18,14 +19,15 @@ struct GivenResult {
   bool single = false;  // of a run that belongs to no matrix: its one case is that run
 };
 
-// What is kept of the last release that was good.
+// The baseline of `no_regression`: the latest earlier release that passed the gate.
 struct EarlierRelease {
   std::string release;  // empty: there is none
   std::vector<Measured> figures;
+  VersionSets versions = {};
 };
 
 struct Evidence {
-  std::vector<matrix::CaseResult> cases;
+  std::vector<matrix::CaseResult> cases;  // a required case that `--only` removed is among them, as not run
   std::vector<std::string> sources;  // of what the cases are, and from when: one line for each result that was given
   std::vector<std::string> notes;    // what these results can't show
   std::optional<EarlierRelease> earlier = {};  // none: nobody said where results are kept

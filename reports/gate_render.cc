@@ -30,6 +30,10 @@ std::string not_required_text(const GateResult& result) {
   return fmt::format("NOT REQUIRED AND NOT PASSED: {}", plural(result.not_required.size(), "case"));
 }
 
+std::string retried_text(const GateResult& result) {
+  return fmt::format("FLAKES: {} needed a retry", plural(result.flakes.size(), "case"));
+}
+
 document::Shape<GateResult> result_shape() {
   using document::any_text;
   using document::texts;
@@ -56,7 +60,9 @@ document::Shape<GateResult> result_shape() {
       .required("rules", &G::rules, document::many(rule), "")
       .required("notes", &G::notes, texts(), "Waivers in use, run out or not needed, and what the results can't show.")
       .required("sources", &G::sources, texts(), "What was judged, and from when it is.")
-      .required("not_required", &G::not_required, texts(), "Cases that did not pass, and which nobody requires.");
+      .required("not_required", &G::not_required, texts(), "Cases that did not pass, and which nobody requires.")
+      .optional("flakes", &G::flakes, texts(), "Cases that needed a retry, each with its earlier attempts.")
+      .optional("versions", &G::versions, texts(), "The versions that ran, one line for each component.");
 }
 
 }  // namespace
@@ -65,6 +71,7 @@ std::string render_gate_text(const GateResult& result) {
   constexpr std::string_view kBullet = "         - ";
   std::string out = fmt::format("gate {}: {}\n", result.gate, result.pass ? "YES" : "NO");
   for (const std::string& source : result.sources) out += fmt::format("  of     {}\n", escape_terminal(source));
+  for (const std::string& versions : result.versions) out += fmt::format("  on     {}\n", escape_terminal(versions));
   for (const RuleResult& rule : result.rules) {
     out += fmt::format("  {:6} {}\n         {}\n", to_string(rule.verdict), escape_terminal(rule.says),
                        escape_terminal(rule.evidence));
@@ -73,6 +80,8 @@ std::string render_gate_text(const GateResult& result) {
   if (!result.not_required.empty()) {
     out += fmt::format("  ! {}\n", not_required_text(result)) + lines_of(result.not_required, kBullet, escape_terminal);
   }
+  if (!result.flakes.empty()) out += fmt::format("  ! {}\n", retried_text(result));
+  for (const std::string& flake : result.flakes) out += fmt::format("{}{}\n", kBullet, escape_terminal(flake));
   for (const std::string& note : result.notes) out += fmt::format("  ! {}\n", escape_terminal(note));
   return out;
 }
@@ -84,6 +93,8 @@ std::string render_gate_markdown(const GateResult& result) {
     out +=
         fmt::format("\n**{}**\n\n", not_required_text(result)) + lines_of(result.not_required, "- ", escape_markdown);
   }
+  if (!result.flakes.empty()) out += fmt::format("\n**{}**\n\n", retried_text(result));
+  for (const std::string& flake : result.flakes) out += fmt::format("- {}\n", escape_markdown(flake));
   for (const std::string& note : result.notes) out += fmt::format("\n> **{}**\n", escape_markdown(note));
   out += "\n| | Rule | Evidence |\n|---|---|---|\n";
   for (const RuleResult& rule : result.rules) {
@@ -97,6 +108,8 @@ std::string render_gate_markdown(const GateResult& result) {
   }
   if (!result.sources.empty()) out += "\nJudged on " + result.judged + ":\n\n";
   for (const std::string& source : result.sources) out += fmt::format("- {}\n", escape_markdown(source));
+  if (!result.versions.empty()) out += "\nVersions:\n\n";
+  for (const std::string& versions : result.versions) out += fmt::format("- {}\n", escape_markdown(versions));
   return out;
 }
 

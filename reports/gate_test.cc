@@ -293,9 +293,9 @@ TEST(ReleaseGate, NothingMayBeSlowerThanInTheLastGoodRelease) {
   const Gate gate = only("  - {rule: no_regression}");
   Evidence evidence = evidence_of({{"release", test_matrix()}}).value();
   const auto rule = [&] { return judge(gate, evidence, day_from(kToday).value()).rules.at(0); };
-  EXPECT_THAT(rule().evidence, HasSubstr("--results says where"));
+  EXPECT_THAT(rule().evidence, HasSubstr("use --results"));
   evidence.earlier = EarlierRelease{};
-  EXPECT_THAT(rule().evidence, HasSubstr("no earlier release is good"));
+  EXPECT_THAT(rule().evidence, HasSubstr("no earlier release in the results store passed this gate"));
   evidence.earlier->release = "v1";
   for (int run = 0; run < 9; ++run) {
     for (const matrix::CaseResult& test : evidence.cases) {

@@ -127,6 +127,19 @@ struct Truth {
     }
   }
 
+  // Those, and every attempt that failed.
+  template <typename Look>
+  void each_measurement(const Look& look) const {
+    each_verdict([&](const CaseResult& test, const Attempt& attempt) {
+      if (attempt.status != Status::kFailed) look(test, attempt);
+    });
+    for (const CaseResult& test : cases) {
+      for (const Attempt& attempt : test.attempts) {
+        if (attempt.status == Status::kFailed) look(test, attempt);
+      }
+    }
+  }
+
   [[nodiscard]] bool required_cases() const {
     bool any = false;
     for (const CaseResult& test : cases) {
@@ -138,7 +151,7 @@ struct Truth {
   [[nodiscard]] bool availability() const {
     std::uint64_t operations = 0;
     std::uint64_t served = 0;
-    each_verdict([&](const CaseResult&, const Attempt& attempt) {
+    each_measurement([&](const CaseResult&, const Attempt& attempt) {
       operations += attempt.facts.services[0].operations;
       served += attempt.facts.services[0].served;
     });
@@ -147,7 +160,7 @@ struct Truth {
   [[nodiscard]] bool latency() const {
     int fast = 0;
     int slow = 0;
-    each_verdict([&](const CaseResult&, const Attempt& attempt) {
+    each_measurement([&](const CaseResult&, const Attempt& attempt) {
       if (attempt.facts.services[0].p99_ms) ++(*attempt.facts.services[0].p99_ms < 100 ? fast : slow);
     });
     return fast > 0 && slow == 0;

@@ -1,3 +1,5 @@
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -34,7 +36,8 @@ std::vector<CauseGroup> group_by_cause(const MatrixResult& result) {
   std::vector<CauseGroup> sorted;
   for (auto& [key, group] : groups) sorted.push_back(std::move(group));
   const auto rank = [](Status status) {
-    // Failures, errors, inconclusive, not run.
+    // Failures, errors, inconclusive, not run, known defects.
+    if (status == Status::kKnownDefect) return 4;
     return status == Status::kError ? 1 : status == Status::kInconclusive ? 2 : status == Status::kNotRun ? 3 : 0;
   };
   std::stable_sort(sorted.begin(), sorted.end(), [&](const CauseGroup& a, const CauseGroup& b) {
@@ -42,6 +45,28 @@ std::vector<CauseGroup> group_by_cause(const MatrixResult& result) {
            std::pair(rank(b.status), -static_cast<long>(b.cases.size()));
   });
   return sorted;
+}
+
+std::vector<std::string> case_notices(const std::vector<CaseResult>& cases) {
+  constexpr std::size_t kMostNamed = 3;
+  std::map<std::string, std::vector<std::string>> ids_by_text;
+  for (const CaseResult& test : cases) {
+    const auto add = [&](const std::string& text) {
+      std::vector<std::string>& ids = ids_by_text[text];
+      if (ids.empty() || ids.back() != test.id) ids.push_back(test.id);
+    };
+    for (const Attempt& attempt : test.attempts) {
+      std::ranges::for_each(attempt.facts.known_defects, add);
+      std::ranges::for_each(attempt.facts.not_enforced, add);
+    }
+  }
+  std::vector<std::string> notices;
+  for (auto& [text, ids] : ids_by_text) {
+    const std::string more = ids.size() > kMostNamed ? fmt::format(" and {} more", ids.size() - kMostNamed) : "";
+    ids.resize(std::min(ids.size(), kMostNamed));
+    notices.push_back(fmt::format("{}{}: {}", fmt::join(ids, ", "), more, text));
+  }
+  return notices;
 }
 
 std::string cases_text(const MatrixResult& result) {
@@ -55,6 +80,9 @@ std::string cases_text(const MatrixResult& result) {
   add(Status::kError, "had an error");
   add(Status::kInconclusive, "inconclusive");
   add(Status::kNotRun, "not run");
+  if (const std::uint64_t known = result.count(Status::kKnownDefect); known > 0) {
+    text += ", " + plural(known, "known defect");
+  }
   if (const std::uint64_t flakes = result.flakes(); flakes > 0) text += "; " + plural(flakes, "flake");
   return text;
 }

@@ -35,6 +35,7 @@ std::string_view style_of(Status status) {
       return "fail";
     case Status::kInconclusive:
     case Status::kNotRun:
+    case Status::kKnownDefect:
       break;
   }
   return "inconclusive";
@@ -129,6 +130,19 @@ std::string causes(const std::vector<CauseGroup>& groups) {
                        count_text(groups.size() - kMostOnPage));
   }
   return out;
+}
+
+std::string notices_html(const MatrixResult& result) {
+  const std::vector<std::string> notices = case_notices(result.cases);
+  if (notices.empty()) return "";
+  std::string out = "<h2>Known defects and checks that are not enforced</h2>\n<ul class=\"evidence\">\n";
+  for (std::size_t i = 0; i < std::min(notices.size(), kMostOnPage); ++i) {
+    out += fmt::format("<li>{}</li>\n", escape_markup(notices[i]));
+  }
+  if (notices.size() > kMostOnPage) {
+    out += fmt::format("<li>{} more are in {}.</li>\n", count_text(notices.size() - kMostOnPage), kMatrixResultFile);
+  }
+  return out + "</ul>\n";
 }
 
 // What the script fills.
@@ -229,6 +243,7 @@ std::string render_matrix_html(const MatrixResult& result) {
                   .body = head(result),
                   .data = data_of(result)};
   page.body += causes(group_by_cause(result));
+  page.body += notices_html(result);
   page.body += places();
   page.body += left_out(result);
   page.body += fmt::format("<footer>On {} cores with {} of memory.</footer>\n", result.host.cpus,

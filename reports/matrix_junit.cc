@@ -48,6 +48,8 @@ std::string judged(const CaseResult& test) {
       return element("error", "inconclusive", why, text);
     case Status::kError:
       return element("error", "harness", why, text);
+    case Status::kKnownDefect:
+      return fmt::format("      <skipped message=\"known defect: {}\"/>\n", escape_markup(why));
     case Status::kNotRun:
       break;
   }
@@ -71,7 +73,13 @@ std::string others(const CaseResult& test) {
 std::string output(const CaseResult& test, const std::filesystem::path& folder) {
   std::string text = fmt::format("{}, {}{}\n", test.required ? "required" : "not required",
                                  plural(test.attempts.size(), "attempt"), test.flaky() ? ", flaky" : "");
-  if (const Attempt* const telling = test.telling(); telling != nullptr && !telling->folder.empty()) {
+  const Attempt* const telling = test.telling();
+  if (telling != nullptr) {
+    if (test.status == Status::kKnownDefect) text += text_of(*telling);
+    for (const std::string& line : telling->facts.known_defects) text += line + "\n";
+    for (const std::string& line : telling->facts.not_enforced) text += line + "\n";
+  }
+  if (telling != nullptr && !telling->folder.empty()) {
     const std::string link = telling->link();
     if (!link.empty()) text += attachment((folder / link).lexically_normal());
     if (!link.ends_with(".log")) text += attachment((folder / (telling->folder + ".log")).lexically_normal());
@@ -97,7 +105,7 @@ Counts counts_of(const MatrixResult& result) {
   for (const CaseResult& test : result.cases) {
     const bool missing = test.status == Status::kNotRun;
     counts.failures += test.status == Status::kFailed ? 1 : 0;
-    counts.skipped += missing && !test.required ? 1 : 0;
+    counts.skipped += (missing && !test.required) || test.status == Status::kKnownDefect ? 1 : 0;
     const bool doubtful = test.status == Status::kInconclusive || test.status == Status::kError;
     counts.errors += doubtful || (missing && test.required) ? 1 : 0;
   }

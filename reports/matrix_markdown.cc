@@ -16,9 +16,10 @@ using matrix::Status;
 constexpr std::size_t kMostInText = 20;
 constexpr std::size_t kMostCases = 5;  // named with a group
 constexpr std::size_t kMostFlakes = 20;
+constexpr std::size_t kMostNotices = 50;
 
 std::string_view sign(Status status) {
-  constexpr std::array<std::string_view, matrix::kStatuses> kSigns = {"✅", "❌", "❔", "💥", "➖"};
+  constexpr std::array<std::string_view, matrix::kStatuses> kSigns = {"✅", "❌", "❔", "💥", "➖", "🐞"};
   return kSigns.at(static_cast<std::size_t>(status));
 }
 
@@ -69,6 +70,17 @@ std::string names_of(const std::vector<const CaseResult*>& cases) {
   return names;
 }
 
+std::string notices_markdown(const MatrixResult& result) {
+  const std::vector<std::string> notices = case_notices(result.cases);
+  if (notices.empty()) return "";
+  std::string out = "\n**Known defects and checks that are not enforced:**\n\n";
+  for (std::size_t i = 0; i < std::min(notices.size(), kMostNotices); ++i) {
+    out += fmt::format("- {}\n", escape_markdown(notices[i]));
+  }
+  if (notices.size() > kMostNotices) out += fmt::format("- and {} more\n", notices.size() - kMostNotices);
+  return out;
+}
+
 }  // namespace
 
 std::string render_matrix_markdown(const MatrixResult& result) {
@@ -94,7 +106,8 @@ std::string render_matrix_markdown(const MatrixResult& result) {
   for (std::size_t i = 0; i < std::min(flakes.size(), kMostFlakes); ++i) {
     out += fmt::format("- {}: {}\n", escape_markdown(flakes[i]->id), escape_markdown(flakes[i]->attempts.front().why));
   }
-  return out;
+  if (flakes.size() > kMostFlakes) out += fmt::format("- and {} more\n", flakes.size() - kMostFlakes);
+  return out + notices_markdown(result);
 }
 
 }  // namespace chamber

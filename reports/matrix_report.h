@@ -26,6 +26,9 @@ struct CauseGroup {
 };
 [[nodiscard]] std::vector<CauseGroup> group_by_cause(const matrix::MatrixResult& result);
 
+// One line for each outcome of a known defect and for each check that was not enforced, with the cases that have it.
+[[nodiscard]] std::vector<std::string> case_notices(const std::vector<matrix::CaseResult>& cases);
+
 // "112 of 120 cases passed, 3 failed, 5 were not run; 2 flakes".
 [[nodiscard]] std::string cases_text(const matrix::MatrixResult& result);
 
@@ -34,7 +37,8 @@ struct CauseGroup {
 
 // One case a case, with its evidence and its report and log attached; `folder` is the matrix's, as attachment.h names
 // files. Inconclusive cases and errors are <error>; a case that was not run is one too when it is required, else it is
-// skipped: never a pass. When that leaves nothing red and the matrix did not pass, one more case says so.
+// skipped, and so is a known defect: never a pass. When that leaves nothing red and the matrix did not pass, one more
+// case says so.
 [[nodiscard]] std::string render_matrix_junit(const matrix::MatrixResult& result, const std::filesystem::path& folder);
 
 // For a pull request or a job summary.

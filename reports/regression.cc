@@ -22,6 +22,7 @@ bool more_is_better(const std::string& unit) {
 // Smaller changes are the clock's and the scheduler's, however often they are seen.
 double floor_of(const std::string& unit) {
   if (unit == "s") return 0.1;
+  if (unit == "%") return 0.01;
   return unit == "ms" ? 1 : 0;
 }
 
@@ -37,7 +38,8 @@ std::vector<double> negated(std::vector<double> values) {
 
 Change change_of(const Values& values, const Difference& difference) {
   const double step = difference.after - difference.before;
-  const bool noticed = std::abs(step) > std::max(kNoticed * std::abs(difference.before), floor_of(difference.unit));
+  const double base = difference.unit == "%" ? 100 - difference.before : difference.before;
+  const bool noticed = std::abs(step) > std::max(kNoticed * std::abs(base), floor_of(difference.unit));
   if (!noticed) return Change::kSame;
   const bool up = step > 0;
   const double chance = up ? higher_by_chance(values.before, values.after)
@@ -56,13 +58,36 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
   }
   for (const matrix::Service& service : facts.services) {
     if (service.p99_ms) all.push_back({scenario, "p99 " + service.workload, "ms", *service.p99_ms});
+    if (service.operations == 0) continue;
+    const double share = static_cast<double>(service.served) / static_cast<double>(service.operations);
+    all.push_back({scenario, "served " + service.workload, "%", 100 * share});
   }
   return all;
 }
 
 std::string_view to_string(Change change) {
-  constexpr std::array<std::string_view, 4> kNames = {"same", "worse", "better", "too few runs"};
+  constexpr std::array<std::string_view, 6> kNames = {"same",         "worse",       "better",
+                                                      "too few runs", "only before", "only after"};
   return kNames.at(static_cast<std::size_t>(change));
+}
+
+bool Difference::was_compared() const {
+  return change == Change::kSame || change == Change::kWorse || change == Change::kBetter;
+}
+
+std::size_t runs_per_side() {
+  static const std::size_t kNeeded = runs_needed(kChance);
+  return kNeeded;
+}
+
+std::size_t missing_runs(const std::vector<Difference>& all) {
+  std::map<std::string, std::size_t> by_scenario;
+  for (const Difference& one : all) {
+    if (one.change == Change::kTooFewRuns) by_scenario[one.scenario] = std::max(by_scenario[one.scenario], one.missing);
+  }
+  std::size_t sum = 0;
+  for (const auto& [scenario, missing] : by_scenario) sum += missing;
+  return sum;
 }
 
 std::string Difference::text() const {
@@ -76,10 +101,8 @@ std::vector<Difference> differences(const std::vector<Measured>& before, const s
   std::map<std::tuple<std::string, std::string, std::string>, Values> figures;
   for (const Measured& one : before) figures[{one.scenario, one.name, one.unit}].before.push_back(one.value);
   for (const Measured& one : after) figures[{one.scenario, one.name, one.unit}].after.push_back(one.value);
-  static const std::size_t kNeeded = runs_needed(kChance);
   std::vector<Difference> all;
   for (const auto& [key, values] : figures) {
-    if (values.before.empty() || values.after.empty()) continue;
     Difference difference{.scenario = std::get<0>(key),
                           .name = std::get<1>(key),
                           .unit = std::get<2>(key),
@@ -88,9 +111,13 @@ std::vector<Difference> differences(const std::vector<Measured>& before, const s
                           .before = median(values.before),
                           .after = median(values.after)};
     for (const std::size_t runs : {values.before.size(), values.after.size()}) {
-      difference.missing += kNeeded - std::min(kNeeded, runs);
+      difference.missing += runs_per_side() - std::min(runs_per_side(), runs);
     }
-    difference.change = difference.missing > 0 ? Change::kTooFewRuns : change_of(values, difference);
+    if (values.before.empty() || values.after.empty()) {
+      difference.change = values.before.empty() ? Change::kOnlyAfter : Change::kOnlyBefore;
+    } else {
+      difference.change = difference.missing > 0 ? Change::kTooFewRuns : change_of(values, difference);
+    }
     all.push_back(std::move(difference));
   }
   return all;

@@ -2,7 +2,8 @@
 //
 // A figure is worse when the rank-sum test (statistics.h) gives less than one chance in a thousand that it is not, and
 // its median is a tenth worse at least: what can be told but nobody would notice is no regression. With fewer runs than
-// the test needs nothing is said but how many are missing.
+// the test needs nothing is said but how many are missing. A share, such as availability, is compared by what it lacks
+// to 100 %: 99.9 % to 99 % is ten times worse.
 #pragma once
 
 #include <cstdint>
@@ -20,13 +21,13 @@ struct Measured {
   double value = 0;
 };
 
-// Every figure of one attempt that somebody waits for: budgets, the services' p99, the bring-up.
+// Every figure of one attempt that somebody waits for: budgets, the services' p99 and share served, the bring-up.
 [[nodiscard]] std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts);
 
 inline constexpr double kChance = 0.001;
 inline constexpr double kNoticed = 0.1;  // of the earlier median
 
-enum class Change : std::uint8_t { kSame, kWorse, kBetter, kTooFewRuns };
+enum class Change : std::uint8_t { kSame, kWorse, kBetter, kTooFewRuns, kOnlyBefore, kOnlyAfter };
 [[nodiscard]] std::string_view to_string(Change change);
 
 struct Difference {
@@ -40,11 +41,20 @@ struct Difference {
   Change change = Change::kSame;
   std::size_t missing = 0;  // runs, of both sides together
 
+  // False when there were too few runs, or when only one side has the figure.
+  [[nodiscard]] bool was_compared() const;
   // "vault-leader-killed: outage vault.register 2.1 s, before 1.4 s".
   [[nodiscard]] std::string text() const;
 };
 
-// Of each figure that both have, by scenario and name.
+// The number of runs that a comparison needs on each side.
+[[nodiscard]] std::size_t runs_per_side();
+
+// The runs that would have to be added to compare every figure that both sides have. One run measures all figures of
+// its scenario.
+[[nodiscard]] std::size_t missing_runs(const std::vector<Difference>& all);
+
+// One entry for each figure that either side has, by scenario and name.
 [[nodiscard]] std::vector<Difference> differences(const std::vector<Measured>& before,
                                                   const std::vector<Measured>& after);
 

@@ -106,6 +106,20 @@ TEST(Regression, SaysHowManyRunsAreMissing) {
   EXPECT_THAT(few[0].text(), HasSubstr("failover/x: outage w"));
 }
 
+TEST(Regression, AShareIsComparedByWhatItLacks) {
+  const auto change = [](double before, double after) {
+    return differences(std::vector<Measured>(9, {"x", "availability", "%", before}),
+                       std::vector<Measured>(9, {"x", "availability", "%", after}))
+        .at(0)
+        .change;
+  };
+  EXPECT_EQ(change(100, 91), Change::kWorse);
+  EXPECT_EQ(change(99.99, 99.9), Change::kWorse);
+  EXPECT_EQ(change(91, 100), Change::kBetter);
+  EXPECT_EQ(change(100, 99.995), Change::kSame);
+  EXPECT_EQ(change(80, 79), Change::kSame);
+}
+
 TEST(Regression, OfARateMoreIsBetter) {
   const std::vector<Measured> low(9, {"x", "capacity", "/s", 50});
   const std::vector<Measured> high(9, {"x", "capacity", "/s", 80});

@@ -89,6 +89,14 @@ inline void make_flaky(matrix::CaseResult& test) {
   test.attempts[0].facts.violations.clear();
 }
 
+inline void make_known_defect(matrix::CaseResult& test) {
+  set_status(test, matrix::Status::kKnownDefect);
+  matrix::Attempt& attempt = test.attempts[0];
+  attempt.why = attempt.cause = "Vault has no active node (vault <2; hashicorp/vault#10619)";
+  attempt.evidence = {"outage vault.register: One outage of 19 s."};
+  attempt.facts.budgets = {{"outage vault.register", 15, 19, "s", false}};
+}
+
 // One of each.
 inline matrix::MatrixResult test_mixed_matrix(int scenarios = 4) {
   matrix::MatrixResult result = test_matrix(scenarios);

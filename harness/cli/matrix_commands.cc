@@ -168,7 +168,9 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
   for (const CauseGroup& group : group_by_cause(result)) {
     std::fputs(fmt::format("{:13} {} × {}\n", to_string(group.status), group.cases.size(), group.why).c_str(), stdout);
   }
-  for (const std::string& note : result.notes) std::fputs(fmt::format("! {}\n", escape_terminal(note)).c_str(), stdout);
+  for (const std::vector<std::string>& notes : {case_notices(result.cases), result.notes}) {
+    for (const std::string& note : notes) std::fputs(fmt::format("! {}\n", escape_terminal(note)).c_str(), stdout);
+  }
   std::fputs(fmt::format("{}: {}\nreport: {}\n", result.matrix, cases_text(result), (folder / kMatrixHtmlFile).string())
                  .c_str(),
              stdout);

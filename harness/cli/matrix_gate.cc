@@ -2,6 +2,7 @@
 #include <cstdio>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "harness/base/whole_file.h"
 #include "harness/cli/matrix_commands.h"
@@ -55,6 +56,30 @@ Result<Day> today_of(const GateOptions& options) {
   return fail(ErrorKind::kInput, "--today is '{}'; right would be a day such as 2026-12-31", text);
 }
 
+// The release that is named, else the only one under which the runs are stored; empty when there is neither.
+Result<std::string> release_to_judge(const results::Store& store, const Evidence& evidence,
+                                     const CommonOptions& common) {
+  if (std::string named = release_of(common); !named.empty()) return named;
+  const std::set<std::string> stored = CHAMBER_TRY(store.releases_of(evidence.cases));
+  return stored.size() == 1 ? *stored.begin() : std::string();
+}
+
+// Takes the baseline from the results store, and records the verdict there for later releases. A verdict that cannot
+// be recorded is still the verdict.
+Result<GateResult> judge_with_store(const Gate& gate, Evidence& evidence, Day today, const CommonOptions& common) {
+  results::Store store = CHAMBER_TRY(results::Store::open(results_place(common)));
+  const std::string release = CHAMBER_TRY(release_to_judge(store, evidence, common));
+  evidence.earlier = CHAMBER_TRY(store.baseline(*gate.name, release, evidence.cases));
+  GateResult verdict = judge(gate, evidence, today);
+  if (release.empty()) {
+    verdict.notes.emplace_back("This verdict is not stored, so it cannot make a baseline; use --release to store it.");
+  } else if (const Result<void> recorded = store.record_verdict(release, verdict); !recorded) {
+    verdict.notes.push_back(
+        fmt::format("The verdict on {} could not be stored: {}", release, recorded.error().message()));
+  }
+  return verdict;
+}
+
 Result<int> judge_gate(const GateOptions& options) {
   const Day today = CHAMBER_TRY(today_of(options));
   const fs::path file =
@@ -63,11 +88,9 @@ Result<int> judge_gate(const GateOptions& options) {
   std::vector<GivenResult> given;
   for (const fs::path& path : options.results) given.push_back(CHAMBER_TRY(given_at(path)));
   Evidence evidence = CHAMBER_TRY(evidence_of(given));
-  if (const std::string place = results_place(options.common); !place.empty()) {
-    const auto store = CHAMBER_TRY(results::Store::open(place));
-    evidence.earlier = CHAMBER_TRY(store.last_good_release(options.common.release));
-  }
-  const GateResult verdict = judge(gate, evidence, today);
+  const GateResult verdict = results_place(options.common).empty()
+                                 ? judge(gate, evidence, today)
+                                 : CHAMBER_TRY(judge_with_store(gate, evidence, today, options.common));
   if (!options.out.empty()) {
     std::error_code problem;
     fs::create_directories(options.out, problem);

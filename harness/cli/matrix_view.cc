@@ -32,6 +32,7 @@ std::string_view colour(matrix::Status status) {
       return "\x1b[31m";
     case matrix::Status::kInconclusive:
     case matrix::Status::kNotRun:
+    case matrix::Status::kKnownDefect:
       break;
   }
   return "\x1b[33m";

@@ -23,13 +23,6 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-// What was tested, in the words of whoever releases it: as said, else the tag that a CI system builds.
-std::string release_of(const CommonOptions& options) {
-  if (!options.release.empty()) return options.release;
-  if (const std::string tag = variable("CI_COMMIT_TAG"); !tag.empty()) return tag;
-  return variable("GITHUB_REF_TYPE") == "tag" ? variable("GITHUB_REF_NAME") : "";
-}
-
 Result<std::size_t> add(Store& store, const fs::path& path, const std::string& release) {
   const fs::path file = fs::is_directory(path) ? path / kResultFile : path;
   std::ifstream text(file);
@@ -90,6 +83,12 @@ Result<int> results_of(const ResultsOptions& options, const std::string& questio
 }
 
 }  // namespace
+
+std::string release_of(const CommonOptions& options) {
+  if (!options.release.empty()) return options.release;
+  if (const std::string tag = variable("CI_COMMIT_TAG"); !tag.empty()) return tag;
+  return variable("GITHUB_REF_TYPE") == "tag" ? variable("GITHUB_REF_NAME") : "";
+}
 
 std::string results_place(const CommonOptions& options) {
   if (!options.results.empty()) return options.results == "none" ? "" : options.results;

@@ -6,8 +6,10 @@
 
 #include "harness/base/random.h"
 #include "harness/cli/test_program.h"
+#include "reports/gate.h"
 #include "reports/results/page.h"
 #include "reports/results/schema.h"
+#include "reports/test_matrices.h"
 
 namespace chamber::test {
 namespace {
@@ -67,7 +69,7 @@ void insert_runs(results::Database& database) {
 }
 
 void ask_everything(const std::string& place) {
-  const Store store = Store::open(place).value();
+  Store store = Store::open(place).value();
   insert_runs(*results::open_database(place).value());
   const auto within_a_second = [](const char* question, const auto& ask) {
     const Instant begin = now();
@@ -81,6 +83,12 @@ void ask_everything(const std::string& place) {
   within_a_second("show", [&] { return store.show("0000000000001000"); });
   within_a_second("compare", [&] { return store.compare("v41", "v42", {}); });
   within_a_second("trend", [&] { return store.trend({.scenario = "scenario-07"}); });
+  for (const bool pass : {false, true}) {
+    ASSERT_TRUE(store.record_verdict("v41", {.gate = "release", .about = "", .judged = "2026-11-21", .pass = pass}));
+  }
+  const auto baseline = [&] { return store.baseline("release", "v42", test_matrix().cases); };
+  within_a_second("baseline", baseline);
+  EXPECT_EQ(baseline().value().release, "v41");
   within_a_second("flakes", [&] { return store.flakes({}); });
   within_a_second("slowest", [&] { return store.slowest({}); });
   const std::string page = results::render_page(

@@ -11,15 +11,16 @@ const page = 200; // cells of the list that are made at once
 // In the order of matrix::Status; a flake is told apart on this page only.
 const kinds = [
   { word: "passed", sign: "✓" }, { word: "failed", sign: "✗" }, { word: "inconclusive", sign: "?" },
-  { word: "error", sign: "!" }, { word: "not run", sign: "–" }, { word: "flaky", sign: "~" },
+  { word: "error", sign: "!" }, { word: "not run", sign: "–" }, { word: "known defect", sign: "×" },
+  { word: "flaky", sign: "~" },
 ];
-const worstFirst = [1, 3, 2, 4, 5, 0];
+const worstFirst = [1, 3, 2, 4, 5, 6, 0];
 
 const cells = data.cells.map((row) => {
   const at = axes.length;
   const cell = { values: row.slice(0, at), status: row[at], attempts: row[at + 1], seconds: row[at + 2],
     id: row[at + 3], why: data.texts[row[at + 4]], link: null };
-  cell.kind = cell.status === 0 && cell.attempts > 1 ? 5 : cell.status;
+  cell.kind = cell.status === 0 && cell.attempts > 1 ? 6 : cell.status;
   const link = row[at + 5];
   if (typeof link === "number") cell.link = `${data.texts[link]}cells/${cell.id}/${row[at + 6]}/report.html`;
   if (typeof link === "string") cell.link = link;

@@ -6,6 +6,7 @@
 
 #include "matrix/digest.h"
 #include "matrix/outcome.h"
+#include "reports/versions.h"
 
 namespace chamber::results {
 namespace {
@@ -23,25 +24,14 @@ std::string digest_of(std::initializer_list<std::string> parts) {
 std::string versions_of(const std::vector<std::string>& engines) {
   std::string text = ";";
   for (const std::string& engine : engines) {
-    const std::size_t colon = engine.find(": ");
-    const std::size_t space = colon == std::string::npos ? colon : engine.find(' ', colon + 2);
-    if (space == std::string::npos) continue;
-    text += fmt::format(" {}={};", engine.substr(0, colon), engine.substr(space + 1));
+    if (const auto split = component_and_version(engine)) text += fmt::format(" {}={};", split->first, split->second);
   }
   return text;
 }
 
-// What a system does that is broken on purpose is no figure of anybody's.
-bool is_broken_on_purpose(const matrix::Facts& facts) {
-  return facts.command.find(" --broken") != std::string::npos ||
-         std::any_of(facts.engines.begin(), facts.engines.end(),
-                     [](const std::string& engine) { return engine.find("(broken: ") != std::string::npos; });
-}
-
 KeptRun run_of(const Attempt& attempt, const std::string& scenario, const std::string& folder,
                const std::string& release) {
-  KeptRun run{
-      .id = digest_of({attempt.facts.identity()}), .case_id = "", .attempt = attempt.number, .scenario = scenario};
+  KeptRun run{.id = run_id(attempt.facts), .case_id = "", .attempt = attempt.number, .scenario = scenario};
   run.case_id = run.id;
   run.started = attempt.started;
   run.status = to_string(attempt.status);
@@ -74,7 +64,7 @@ std::vector<KeptRun> runs_of_matrix(const matrix::MatrixResult& result, const st
     if (value_of(result, test, "system") == "broken") continue;
     const std::string scenario = value_of(result, test, "scenario");
     for (const Attempt& attempt : test.attempts) {
-      if (is_broken_on_purpose(attempt.facts)) continue;
+      if (attempt.facts.is_broken_on_purpose()) continue;
       KeptRun run = run_of(attempt, scenario.empty() ? test.id : scenario,
                            attempt.folder.empty() ? "" : folder + "/" + attempt.folder, release);
       // One that got no further has no identity of its own.
@@ -92,6 +82,10 @@ std::vector<KeptRun> runs_of_matrix(const matrix::MatrixResult& result, const st
 
 }  // namespace
 
+std::string run_id(const matrix::Facts& facts) {
+  return digest_of({facts.identity()});
+}
+
 std::map<std::string, std::string> versions_in(const std::string& text) {
   std::map<std::string, std::string> found;
   for (std::size_t at = text.find("; "); at != std::string::npos; at = text.find("; ", at + 1)) {
@@ -106,7 +100,7 @@ Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file
   const std::string folder = std::filesystem::path(file).parent_path().string();
   if (result.is_object() && result.value("format", json()) == "chamber-result/1") {
     const Attempt attempt = CHAMBER_TRY(matrix::attempt_from_result(result, file));
-    if (is_broken_on_purpose(attempt.facts)) return std::vector<KeptRun>();
+    if (attempt.facts.is_broken_on_purpose()) return std::vector<KeptRun>();
     const json& run = result.at("run");
     const std::string family = run.at("scenario").value("family", "");
     const std::string name = run.at("scenario").value("name", "");

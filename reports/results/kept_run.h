@@ -32,6 +32,9 @@ struct KeptRun {
   std::vector<std::optional<double>> budgets = {};  // of each figure
 };
 
+// The id under which a run that came to a verdict is stored.
+[[nodiscard]] std::string run_id(const matrix::Facts& facts);
+
 // "; vault=1.21.0; dcs=3.4.23;" by component.
 [[nodiscard]] std::map<std::string, std::string> versions_in(const std::string& text);
 

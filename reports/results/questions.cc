@@ -1,7 +1,5 @@
 // What is asked of the results that are kept.
 #include <algorithm>
-#include <cmath>
-#include <map>
 #include <nlohmann/json.hpp>
 
 #include "reports/escape.h"
@@ -22,36 +20,8 @@ std::string text_of(const json& value) {
   return value.is_null() ? "" : value.dump();
 }
 
-double rounded(double value) {
-  constexpr double kThousand = 1000;
-  return std::round(value * kThousand) / kThousand;
-}
-
 json share(std::size_t some, std::size_t all) {
   return all == 0 ? json(nullptr) : json(rounded(100.0 * static_cast<double>(some) / static_cast<double>(all)));
-}
-
-// The side of a comparison: a release, or COMPONENT=VERSION.
-Filter side(Filter filter, const std::string& text) {
-  (text.find('=') == std::string::npos ? filter.release : filter.version) = text;
-  return filter;
-}
-
-// "postgres 15.18 + 3.1.2 → 17.10 + 3.1.2": what differs between two lists of versions. Nothing before the first.
-std::string changed(const std::string& before, const std::string& after) {
-  const auto old = versions_in(before);
-  std::string text;
-  for (const auto& [component, version] : versions_in(after)) {
-    const auto known = old.find(component);
-    if (known == old.end() || known->second == version) continue;
-    text += fmt::format("{}{} {} → {}", text.empty() ? "" : ", ", component, known->second, version);
-  }
-  return text;
-}
-
-std::vector<json> row_of(const Difference& one) {
-  return {one.scenario,          one.name,        one.unit,      rounded(one.before), rounded(one.after),
-          to_string(one.change), one.runs_before, one.runs_after};
 }
 
 }  // namespace
@@ -128,65 +98,6 @@ Result<Answer> Store::show(const std::string& run) const {
   for (const Row& row : figures) {
     answer.rows.push_back({*row[0], quantity_text(std::stod(*row[1]), *row[2]),
                            row[3] ? json(quantity_text(std::stod(*row[3]), *row[2])) : json(nullptr)});
-  }
-  return answer;
-}
-
-Result<Answer> Store::compare(const std::string& before, const std::string& after, const Filter& filter) const {
-  const auto earlier = CHAMBER_TRY(figures_where(*database_, Where(side(filter, before))));
-  const auto later = CHAMBER_TRY(figures_where(*database_, Where(side(filter, after))));
-  for (const auto& [name, figures] : {std::pair(before, &earlier), std::pair(after, &later)}) {
-    if (figures->empty()) {
-      return fail(ErrorKind::kInput,
-                  "no run of '{}' is kept; right would be a release, or a version such as vault=1.21.0", name);
-    }
-  }
-  Answer answer{{"scenario", "figure", "unit", "before", "after", "change", "runs before", "runs after"}, {}};
-  std::size_t worse = 0;
-  std::size_t missing = 0;
-  std::vector<Difference> all = differences(earlier, later);
-  std::stable_sort(all.begin(), all.end(), [](const Difference& a, const Difference& b) {
-    return (a.change == Change::kWorse) > (b.change == Change::kWorse);
-  });
-  for (const Difference& one : all) {
-    worse += one.change == Change::kWorse ? 1 : 0;
-    missing = std::max(missing, one.missing);
-    answer.rows.push_back(row_of(one));
-  }
-  answer.remark = fmt::format("{} of {} worse", worse, plural(all.size(), "figure"));
-  if (missing > 0) answer.remark += fmt::format("; of some {} are missing to tell", plural(missing, "run"));
-  return answer;
-}
-
-Result<Answer> Store::trend(const Filter& filter) const {
-  const Where where(filter);
-  const auto rows = CHAMBER_TRY(database_->run(
-      "SELECT r.started, r.release_name, r.versions, r.scenario, f.name, f.unit, f.value FROM chamber_runs AS r JOIN "
-      "chamber_figures AS f ON f.run = r.id" +
-          where.text() + " ORDER BY r.started",
-      where.values()));
-  if (rows.empty()) return fail(ErrorKind::kInput, "no run of '{}' is kept", filter.scenario);
-  struct Period {
-    std::string since, release, versions;
-    std::vector<Measured> figures;
-  };
-  // Runs of two releases may take turns, as those of branches do.
-  std::vector<Period> periods;
-  std::map<std::pair<std::string, std::string>, std::size_t> known;
-  for (const Row& row : rows) {
-    const auto [place, is_new] = known.try_emplace({*row[1], *row[2]}, periods.size());
-    if (is_new) periods.push_back({row[0]->substr(0, 10), *row[1], *row[2], {}});
-    periods[place->second].figures.push_back({*row[3], *row[4], *row[5], std::stod(*row[6])});
-  }
-  Answer answer{{"since", "release", "changed", "figure", "unit", "median", "runs", "change"}, {}};
-  for (std::size_t i = 0; i < periods.size(); ++i) {
-    const Period& period = periods[i];
-    // The first has nothing before it: each of its figures beside itself has the same median and runs.
-    for (const Difference& one : differences(periods[i == 0 ? 0 : i - 1].figures, period.figures)) {
-      answer.rows.push_back({period.since, period.release,
-                             changed(periods[i == 0 ? 0 : i - 1].versions, period.versions), one.name, one.unit,
-                             rounded(one.after), one.runs_after, i == 0 ? "" : to_string(one.change)});
-    }
   }
   return answer;
 }

@@ -17,7 +17,10 @@ const Steps& steps() {
        "CREATE INDEX chamber_figures_run ON chamber_figures (run)"},
       {"CREATE INDEX chamber_runs_scenario ON chamber_runs (scenario, started)",
        "CREATE INDEX chamber_runs_started ON chamber_runs (started)",
-       "CREATE INDEX chamber_runs_release ON chamber_runs (release_name)"}};
+       "CREATE INDEX chamber_runs_release ON chamber_runs (release_name)"},
+      // The latest verdict of each gate on each release. Releases stored before this step have none.
+      {"CREATE TABLE chamber_gates (release_name TEXT NOT NULL, gate TEXT NOT NULL, passed INTEGER NOT NULL, "
+       "judged TEXT NOT NULL, PRIMARY KEY (release_name, gate))"}};
   return kSteps;
 }
 

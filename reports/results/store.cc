@@ -66,21 +66,6 @@ Result<std::size_t> Store::add(const std::vector<KeptRun>& runs) {
   return added;
 }
 
-Result<EarlierRelease> Store::last_good_release(const std::string& than) const {
-  // Good: no case failed at its last attempt. An earlier attempt's failure was a flake.
-  const auto releases = CHAMBER_TRY(database_->run(
-      "SELECT release_name FROM chamber_runs WHERE release_name <> '' AND release_name <> $1 GROUP BY release_name "
-      "HAVING NOT EXISTS (SELECT 1 FROM chamber_runs AS bad WHERE bad.release_name = chamber_runs.release_name AND "
-      "bad.status = 'failed' AND NOT EXISTS (SELECT 1 FROM chamber_runs AS later WHERE later.case_id = bad.case_id AND "
-      "later.attempt > bad.attempt)) ORDER BY MAX(started) DESC LIMIT 1",
-      {than}));
-  EarlierRelease earlier;
-  if (releases.empty()) return earlier;
-  earlier.release = releases.front().front().value();
-  earlier.figures = CHAMBER_TRY(figures_where(*database_, Where({.release = earlier.release})));
-  return earlier;
-}
-
 Result<std::vector<Store::Point>> Store::points(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(

@@ -2,12 +2,17 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "reports/gate_evidence.h"
 #include "reports/results/database.h"
 #include "reports/results/kept_run.h"
+
+namespace chamber {
+struct GateResult;
+}  // namespace chamber
 
 namespace chamber::results {
 
@@ -49,8 +54,14 @@ class Store {
   [[nodiscard]] Result<Answer> flakes(const Filter& filter) const;
   [[nodiscard]] Result<Answer> slowest(const Filter& filter) const;
 
-  // The newest release but `than` in whose runs nothing failed for good.
-  [[nodiscard]] Result<EarlierRelease> last_good_release(const std::string& than) const;
+  // The releases under which the runs of these cases are stored.
+  [[nodiscard]] Result<std::set<std::string>> releases_of(const std::vector<matrix::CaseResult>& cases) const;
+  // Stores a gate's verdict on a release, in place of that gate's earlier verdict on it.
+  Result<void> record_verdict(const std::string& release, const GateResult& verdict);
+  // The latest release that passed `gate` and was first run before these cases. It is never `release`, and never one
+  // that has any of the cases' runs: those would be compared with themselves.
+  [[nodiscard]] Result<EarlierRelease> baseline(const std::string& gate, const std::string& release,
+                                                const std::vector<matrix::CaseResult>& cases) const;
 
   // Each figure by day and budget, and when releases and versions changed: page.h.
   struct Point {

@@ -8,8 +8,10 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/base/random.h"
+#include "reports/gate.h"
 #include "reports/results/page.h"
 #include "reports/results/schema.h"
+#include "reports/test_matrices.h"
 
 namespace chamber::results {
 namespace {
@@ -76,6 +78,75 @@ TEST_F(ResultStore, OlderTablesBecomeTodays) {
   EXPECT_EQ(store().list({}, 10).value().rows.size(), 1U);
 }
 
+// Chamber 0.3.0 wrote version 2, which has no verdicts of gates.
+TEST_F(ResultStore, AReleaseFromVersion2BecomesABaselineOnceItPassesTheGate) {
+  {
+    const auto database = open_database(folder_).value();
+    ASSERT_TRUE(migrate(*database, 2));
+    ASSERT_TRUE(
+        database->run("INSERT INTO chamber_runs VALUES ('old', 'old', 1, 'failover/x', '', '', 'complete', 'local', "
+                      "'2026-01-01', 'passed', '', 'v0', '; vault=1.21.0;', 1, 2, '', '')"));
+    ASSERT_TRUE(database->run("INSERT INTO chamber_figures VALUES ('old', 'outage w', 2, 's', 6)"));
+  }
+  Store kept = store();
+  const auto cases = test_matrix(1).cases;
+  EXPECT_EQ(kept.baseline("release", "v1", cases)->release, "");
+  GateResult verdict{.gate = "release", .about = "", .judged = "2026-01-02", .pass = true};
+  ASSERT_TRUE(kept.record_verdict("v0", verdict));
+  const EarlierRelease baseline = store().baseline("release", "v1", cases).value();
+  EXPECT_EQ(baseline.release, "v0");
+  EXPECT_EQ(baseline.figures.size(), 1U);
+  EXPECT_EQ(baseline.versions, (VersionSets{{"vault", {"1.21.0"}}}));
+  EXPECT_EQ(kept.baseline("nightly", "v1", cases)->release, "") << "it passed another gate";
+  verdict.pass = false;
+  ASSERT_TRUE(kept.record_verdict("v0", verdict));
+  EXPECT_EQ(kept.baseline("release", "v1", cases)->release, "") << "the latest verdict counts";
+}
+
+TEST_F(ResultStore, CompareShowsLostAvailabilityAndFailures) {
+  Store kept = store();
+  matrix::MatrixResult result = test_matrix(1);
+  result.cases.push_back(result.cases[0]);
+  result.cases.back().id += ".2";
+  for (const bool is_bad : {false, true}) {
+    for (matrix::CaseResult& test : result.cases) {
+      set_status(test, is_bad ? matrix::Status::kFailed : matrix::Status::kPassed);
+      matrix::Facts& facts = test.attempts[0].facts;
+      facts.operations += is_bad ? 1 : 0;
+      facts.services[0].served = is_bad ? 9'100 : 10'000;
+      facts.budgets.push_back({"availability vault.register", 90, is_bad ? 91.0 : 100.0, "%", true});
+      if (is_bad) facts.engines = {"vault: vault 1.21.4"};
+    }
+    ASSERT_EQ(kept.add(runs_of(to_json(result), "result.json", is_bad ? "v2" : "v1").value()).value(), 7U);
+  }
+  const Answer answer = kept.compare("v1", "v2", {}).value();
+  std::vector<std::string> worse;
+  for (const json& row : json_of(answer)) {
+    if (row["change"] == "worse") worse.push_back(row["figure"]);
+  }
+  EXPECT_THAT(worse, testing::ElementsAre("failed runs", "availability vault.register", "served vault.register"));
+  EXPECT_THAT(table_of(answer), HasSubstr("7 of 7 runs: linearizable vault.register: Key k4"));
+  EXPECT_THAT(answer.remark, HasSubstr("the versions differ: vault 1.21.0 → 1.21.4"));
+  EXPECT_THAT(table_of(kept.trend({.scenario = "scenario-0"}).value()), HasSubstr("failed runs"));
+}
+
+TEST_F(ResultStore, CompareNamesWhatItCouldNotCompare) {
+  Store kept = store();
+  KeptRun failed = run("b", "v2", 1);
+  failed.status = "failed";
+  KeptRun gone = run("c", "v1", 1);
+  gone.scenario = "failover/y";
+  ASSERT_TRUE(kept.add({run("a", "v1", 1), failed, gone}));
+  const Answer answer = kept.compare("v1", "v2", {}).value();
+  const json rows = json_of(answer);
+  ASSERT_EQ(rows.size(), 3U);
+  EXPECT_EQ(rows[0]["change"], "worse") << "a new failure needs no statistics";
+  EXPECT_EQ(rows[1]["change"], "too few runs");
+  EXPECT_EQ(rows[2]["change"], "only before");
+  EXPECT_TRUE(rows[2]["after"].is_null());
+  EXPECT_EQ(answer.remark, "1 of 3 figures worse; 1 with too few runs (12 runs missing); 1 measured on one side only");
+}
+
 TEST_F(ResultStore, NewerTablesAreRefused) {
   static_cast<void>(store());
   ASSERT_TRUE(open_database(folder_).value()->run("INSERT INTO chamber_schema VALUES (99)"));
@@ -109,7 +180,7 @@ TEST_F(ResultStore, ComparesReleasesAndVersions) {
   EXPECT_EQ(trend[2]["changed"], "vault 1.21.0 → 1.21.1");
 }
 
-TEST_F(ResultStore, AReleaseIsGoodWhenNothingFailedForGood) {
+TEST_F(ResultStore, CountsFlakesAndCasesThatNeverPassed) {
   Store kept = store();
   KeptRun flaky = run("a", "v1", 1);
   flaky.status = "failed";
@@ -120,8 +191,6 @@ TEST_F(ResultStore, AReleaseIsGoodWhenNothingFailedForGood) {
   bad.status = "failed";
   bad.started = "2026-12-21T10:00:00.000Z";
   ASSERT_EQ(kept.add({flaky, again, bad}).value(), 3U);
-  EXPECT_EQ(kept.last_good_release("v3")->release, "v1");
-  EXPECT_EQ(kept.last_good_release("v1")->release, "");
   const json flakes = json_of(kept.flakes({}).value());
   EXPECT_EQ(flakes[0]["cases"], 2);
   EXPECT_EQ(flakes[0]["flakes"], 1);

@@ -1,6 +1,7 @@
 #include "reports/results/where.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace chamber::results {
 namespace {
@@ -32,6 +33,11 @@ void Where::add(const std::string& condition, const std::string& value) {
   text_ += fmt::format("{} {}${}", text_.empty() ? " WHERE" : " AND", condition, values_.size());
 }
 
+double rounded(double value) {
+  constexpr double kThousand = 1000;
+  return std::round(value * kThousand) / kThousand;
+}
+
 Result<std::vector<Measured>> figures_where(Database& database, const Where& where) {
   const auto rows = CHAMBER_TRY(database.run(
       "SELECT r.scenario, f.name, f.unit, f.value FROM chamber_runs AS r JOIN chamber_figures AS f ON f.run = "
@@ -41,6 +47,16 @@ Result<std::vector<Measured>> figures_where(Database& database, const Where& whe
   std::vector<Measured> figures;
   for (const Row& row : rows) figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3])});
   return figures;
+}
+
+Result<VersionSets> versions_where(Database& database, const Where& where) {
+  const auto rows =
+      CHAMBER_TRY(database.run("SELECT DISTINCT r.versions FROM chamber_runs AS r" + where.text(), where.values()));
+  VersionSets versions;
+  for (const Row& row : rows) {
+    for (const auto& [component, version] : versions_in(*row[0])) versions[component].insert(version);
+  }
+  return versions;
 }
 
 }  // namespace chamber::results

@@ -23,6 +23,10 @@ class Where {
   std::vector<Value> values_;
 };
 
+// To three decimals, as every answer has its numbers.
+[[nodiscard]] double rounded(double value);
+
 [[nodiscard]] Result<std::vector<Measured>> figures_where(Database& database, const Where& where);
+[[nodiscard]] Result<VersionSets> versions_where(Database& database, const Where& where);
 
 }  // namespace chamber::results

@@ -1,0 +1,216 @@
+// `chamber results compare` and `trend`: the figures and the failures of one set of runs against another.
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "reports/escape.h"
+#include "reports/figures.h"
+#include "reports/results/where.h"
+#include "reports/statistics.h"
+
+namespace chamber::results {
+namespace {
+
+using nlohmann::json;
+
+struct RunEnd {
+  std::string status;
+  std::string why;
+};
+
+// The runs of one side of a comparison.
+struct RunSet {
+  std::vector<Measured> figures;
+  std::map<std::string, std::vector<RunEnd>> ends;  // by scenario, the oldest first
+  VersionSets versions;
+};
+
+struct Compared {
+  Difference difference;
+  std::string why = {};  // of runs that did not pass: how many, and the latest reason
+};
+
+// A side is a release, or COMPONENT=VERSION.
+Result<RunSet> load_side(Database& database, Filter filter, const std::string& side) {
+  (side.find('=') == std::string::npos ? filter.release : filter.version) = side;
+  const Where where(filter);
+  RunSet runs;
+  const auto rows = CHAMBER_TRY(
+      database.run("SELECT r.scenario, r.status, r.why FROM chamber_runs AS r" + where.text() + " ORDER BY r.started",
+                   where.values()));
+  if (rows.empty()) {
+    return fail(ErrorKind::kInput, "no run of '{}' is kept; use a release, or a version such as vault=1.21.0", side);
+  }
+  for (const Row& row : rows) runs.ends[*row[0]].push_back({*row[1], *row[2]});
+  runs.figures = CHAMBER_TRY(figures_where(database, where));
+  runs.versions = CHAMBER_TRY(versions_where(database, where));
+  return runs;
+}
+
+// 100 for each run with this status and 0 for each other, so that the mean is a percentage.
+std::vector<double> hits_of(const std::vector<RunEnd>& ends, const std::string& status) {
+  std::vector<double> hits;
+  for (const RunEnd& end : ends) hits.push_back(end.status == status ? 100 : 0);
+  return hits;
+}
+
+double mean_of(const std::vector<double>& values) {
+  double sum = 0;
+  for (const double value : values) sum += value;
+  return values.empty() ? 0 : sum / static_cast<double>(values.size());
+}
+
+// A failure where there was none is worse however few runs there are. Any other rise needs the rank-sum test, and is
+// never called the same.
+Change change_in_failures(const std::vector<double>& before, const std::vector<double>& after) {
+  if (before.empty()) return Change::kOnlyAfter;
+  if (after.empty()) return Change::kOnlyBefore;
+  const double rise = mean_of(after) - mean_of(before);
+  if (rise > 0) {
+    return mean_of(before) <= 0 || higher_by_chance(before, after) < kChance ? Change::kWorse : Change::kTooFewRuns;
+  }
+  if (rise < 0) return higher_by_chance(after, before) < kChance ? Change::kBetter : Change::kTooFewRuns;
+  return Change::kSame;
+}
+
+std::string failures_text(const std::vector<RunEnd>& ends, const std::string& status) {
+  const auto latest = std::find_if(ends.rbegin(), ends.rend(), [&](const RunEnd& end) { return end.status == status; });
+  if (latest == ends.rend()) return "";
+  return fmt::format("{} of {}: {}", std::ranges::count(ends, status, &RunEnd::status), plural(ends.size(), "run"),
+                     latest->why);
+}
+
+// One entry for each scenario and each status other than "passed" that either side has: "failed runs".
+std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after) {
+  std::set<std::pair<std::string, std::string>> kinds;
+  for (const RunSet* const side : {&before, &after}) {
+    for (const auto& [scenario, ends] : side->ends) {
+      for (const RunEnd& end : ends) {
+        if (end.status != to_string(matrix::Status::kPassed)) kinds.emplace(scenario, end.status);
+      }
+    }
+  }
+  const auto ends_of = [](const RunSet& side, const std::string& scenario) {
+    const auto found = side.ends.find(scenario);
+    return found == side.ends.end() ? std::vector<RunEnd>() : found->second;
+  };
+  std::vector<Compared> all;
+  for (const auto& [scenario, status] : kinds) {
+    const std::vector<RunEnd> ends = ends_of(after, scenario);
+    const std::vector<double> earlier = hits_of(ends_of(before, scenario), status);
+    const std::vector<double> later = hits_of(ends, status);
+    all.push_back({{.scenario = scenario,
+                    .name = status + " runs",
+                    .unit = "%",
+                    .runs_before = earlier.size(),
+                    .runs_after = later.size(),
+                    .before = mean_of(earlier),
+                    .after = mean_of(later),
+                    .change = change_in_failures(earlier, later)},
+                   failures_text(ends, status)});
+  }
+  return all;
+}
+
+std::vector<Compared> compare_runs(const RunSet& before, const RunSet& after) {
+  std::vector<Compared> all = compare_failures(before, after);
+  for (Difference& one : differences(before.figures, after.figures)) all.push_back({std::move(one)});
+  return all;
+}
+
+json value_of_side(double value, std::size_t runs) {
+  return runs == 0 ? json(nullptr) : json(rounded(value));
+}
+
+std::string summary_of(const std::vector<Compared>& all) {
+  std::map<Change, std::size_t> counts;
+  std::vector<Difference> figures;
+  for (const Compared& one : all) {
+    ++counts[one.difference.change];
+    figures.push_back(one.difference);
+  }
+  std::string text = fmt::format("{} of {} worse", counts[Change::kWorse], plural(all.size(), "figure"));
+  if (counts[Change::kTooFewRuns] > 0) text += fmt::format("; {} with too few runs", counts[Change::kTooFewRuns]);
+  if (const std::size_t missing = missing_runs(figures); missing > 0) {
+    text += fmt::format(" ({} missing)", plural(missing, "run"));
+  }
+  if (const std::size_t one_sided = counts[Change::kOnlyBefore] + counts[Change::kOnlyAfter]; one_sided > 0) {
+    text += fmt::format("; {} measured on one side only", one_sided);
+  }
+  return text;
+}
+
+// The runs of one release on one set of versions.
+struct Period {
+  std::string since;
+  std::string release;
+  RunSet runs = {};
+};
+
+// Runs of two releases may take turns, as those of branches do. The rows are ordered by start and id.
+std::vector<Period> periods_of(const std::vector<Row>& rows) {
+  enum Column : std::uint8_t { kStarted, kRelease, kVersions, kScenario, kRun, kStatus, kWhy, kName, kUnit, kValue };
+  std::vector<Period> periods;
+  std::map<std::pair<std::string, std::string>, std::size_t> known;
+  std::string last_run;
+  for (const Row& row : rows) {
+    const auto [place, is_new] = known.try_emplace({*row[kRelease], *row[kVersions]}, periods.size());
+    if (is_new) periods.push_back({row[kStarted]->substr(0, 10), *row[kRelease]});
+    RunSet& runs = periods[place->second].runs;
+    if (is_new) {
+      for (const auto& [component, version] : versions_in(*row[kVersions])) runs.versions[component].insert(version);
+    }
+    if (*row[kRun] != last_run) runs.ends[*row[kScenario]].push_back({*row[kStatus], *row[kWhy]});
+    last_run = *row[kRun];
+    runs.figures.push_back({*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue])});
+  }
+  return periods;
+}
+
+}  // namespace
+
+Result<Answer> Store::compare(const std::string& before, const std::string& after, const Filter& filter) const {
+  const RunSet earlier = CHAMBER_TRY(load_side(*database_, filter, before));
+  const RunSet later = CHAMBER_TRY(load_side(*database_, filter, after));
+  std::vector<Compared> all = compare_runs(earlier, later);
+  std::stable_partition(all.begin(), all.end(),
+                        [](const Compared& one) { return one.difference.change == Change::kWorse; });
+  Answer answer{{"scenario", "figure", "unit", "before", "after", "change", "runs before", "runs after", "why"}, {}};
+  for (const auto& [one, why] : all) {
+    answer.rows.push_back({one.scenario, one.name, one.unit, value_of_side(one.before, one.runs_before),
+                           value_of_side(one.after, one.runs_after), to_string(one.change), one.runs_before,
+                           one.runs_after, why});
+  }
+  answer.remark = summary_of(all);
+  if (const std::string changes = version_changes(earlier.versions, later.versions); !changes.empty()) {
+    answer.remark += "\nthe versions differ: " + escape_terminal(changes);
+  }
+  return answer;
+}
+
+Result<Answer> Store::trend(const Filter& filter) const {
+  const Where where(filter);
+  const auto rows = CHAMBER_TRY(database_->run(
+      "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value "
+      "FROM chamber_runs AS r JOIN chamber_figures AS f ON f.run = r.id" +
+          where.text() + " ORDER BY r.started, r.id",
+      where.values()));
+  if (rows.empty()) return fail(ErrorKind::kInput, "no run of '{}' is kept", filter.scenario);
+  const std::vector<Period> periods = periods_of(rows);
+  Answer answer{{"since", "release", "changed", "figure", "unit", "median", "runs", "change"}, {}};
+  for (std::size_t i = 0; i < periods.size(); ++i) {
+    const Period& period = periods[i];
+    // The first period has no predecessor. Compared with itself it gives its own medians and runs.
+    const RunSet& previous = periods[i == 0 ? 0 : i - 1].runs;
+    for (const Compared& compared : compare_runs(previous, period.runs)) {
+      const Difference& one = compared.difference;
+      answer.rows.push_back({period.since, period.release, version_changes(previous.versions, period.runs.versions),
+                             one.name, one.unit, value_of_side(one.after, one.runs_after), one.runs_after,
+                             i == 0 ? "" : to_string(one.change)});
+    }
+  }
+  return answer;
+}
+
+}  // namespace chamber::results
