@@ -103,7 +103,7 @@ std::vector<FaultSpec> vault_actions() {
        .only_with = of_shares},
       whole("vault.rotate-barrier", "Takes a new key for all that is written from now on (sys/rotate)."),
       whole("vault.generate-root",
-            "Makes a root token with a quorum of shares (sys/generate-root), uses it and revokes it."),
+            "Generates a root token from a quorum of shares and no token (sys/generate-root), uses it and revokes it."),
       {.name = "vault.block-audit",
        .doc = "The node's audit log can't be written until the fault's end.",
        .component = "vault"},
