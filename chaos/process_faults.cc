@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "harness/base/eventually.h"
+#include "harness/cell/program_names.h"
 
 namespace chamber {
 namespace {
@@ -100,7 +101,9 @@ class Kill final : public ProcessFault {
 // Those of "412 postgres", … that run this program; all of them when no program is named.
 std::vector<std::string> running_program(std::vector<std::string> processes, const std::string& program) {
   if (program.empty()) return processes;
-  std::erase_if(processes, [&](const std::string& process) { return !process.ends_with(" " + program); });
+  std::erase_if(processes, [&](const std::string& process) {
+    return !is_among_names(program, std::string_view(process).substr(process.find(' ') + 1));
+  });
   return processes;
 }
 

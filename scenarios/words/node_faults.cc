@@ -28,9 +28,10 @@ namespace {
 
 std::vector<FaultSpec> process_faults() {
   const ParameterSpec program = {
-      .name = "program", .doc = "Of the node, by the name that the kernel shows, such as postgres; all when left out."};
+      .name = "program",
+      .doc = "A process name or a Python script, such as postgres or patroni. The default is all of the node."};
   const ParameterSpec one_program = {
-      .name = "program", .doc = "Of the node, by the name that the kernel shows, such as postgres.", .required = true};
+      .name = "program", .doc = "A process name or a Python script, such as postgres or patroni.", .required = true};
   const ParameterSpec keeps = {.name = "keeps",
                                .type = ParameterType::kPercentage,
                                .doc = "Of the unsynced pages: those that had reached the disk by chance.",
@@ -98,9 +99,7 @@ std::vector<FaultSpec> faults_of_surroundings() {
                               .bounds = Bounds<std::int64_t>{0, 1 << 30}};
   const ParameterSpec first = {
       .name = "program",
-      .doc =
-          "Whom the kernel ends first, by the name that it shows, such as postgres; whoever takes the most when left "
-          "out."};
+      .doc = "The program that the kernel kills first, such as postgres or patroni. The default is the largest."};
   const ParameterSpec by = {.name = "by",
                             .type = ParameterType::kDuration,
                             .doc = "How much later than it is.",
