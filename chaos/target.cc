@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/cell/target_list.h"
+
 namespace chamber {
 namespace {
 
@@ -13,9 +15,7 @@ std::vector<std::string> draw(std::vector<std::string> names, std::size_t count,
   return names;
 }
 
-}  // namespace
-
-Result<std::vector<std::string>> resolve_target(std::string_view target, const TargetContext& context, Random& random) {
+Result<std::vector<std::string>> resolve_one(std::string_view target, const TargetContext& context, Random& random) {
   for (const NodeSpec& node : context.nodes) {
     if (node.name == target) return std::vector<std::string>{node.name};
   }
@@ -45,6 +45,19 @@ Result<std::vector<std::string>> resolve_target(std::string_view target, const T
   if (role.size() == target.size()) return holders;
   std::sort(holders.begin(), holders.end());  // one seed draws the same one, in whatever order they answered
   return draw(std::move(holders), 1, random);
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> resolve_target(std::string_view target, const TargetContext& context, Random& random) {
+  std::vector<std::string> nodes;
+  for (const std::string& member : targets_in(target)) {
+    const std::vector<std::string> resolved = CHAMBER_TRY(resolve_one(member, context, random));
+    for (const std::string& node : resolved) {
+      if (std::ranges::find(nodes, node) == nodes.end()) nodes.push_back(node);
+    }
+  }
+  return nodes;
 }
 
 }  // namespace chamber

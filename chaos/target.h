@@ -8,6 +8,7 @@
 //   clients               the harness's own end of the links
 //   vault.leader          whoever has that role now; the roles are the component's (Component::roles)
 //   vault.standby.one     one of those who have it, drawn from the seed
+//   vault-0, dcs.leader   a list: the nodes of all its members, each node once
 #pragma once
 
 #include <functional>

@@ -68,5 +68,16 @@ TEST_F(TargetTest, TellsNobodyFromNonsense) {
   EXPECT_EQ(resolve("postgres.minority").error().kind(), ErrorKind::kInput);
 }
 
+TEST_F(TargetTest, AListResolvesToTheNodesOfAllItsMembers) {
+  EXPECT_THAT(*resolve("vault.leader, postgres-0"), ElementsAre("vault-1", "postgres-0"));
+  EXPECT_THAT(*resolve("vault.leader, vault.all"), ElementsAre("vault-1", "vault-0", "vault-2"));
+  EXPECT_THAT(*resolve("postgres.all, clients"), ElementsAre("postgres-0", "harness"));
+}
+
+TEST_F(TargetTest, AListFailsWhenOneMemberHasNoNode) {
+  leader_ = std::vector<std::string>{};
+  EXPECT_EQ(resolve("postgres-0, vault.leader").error().kind(), ErrorKind::kUnavailable);
+}
+
 }  // namespace
 }  // namespace chamber

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "fixtures/broken/breakages.h"
+#include "harness/cell/target_list.h"
 #include "harness/document/parse.h"
 
 namespace chamber::language {
@@ -39,9 +40,11 @@ Result<void> read_teams_file(const ResolvedStack& stack, std::string_view name, 
   return {};
 }
 
-// Of "postgres.primary" or "postgres-0".
-std::string component_of(const std::string& target) {
-  return target.substr(0, target.find_first_of(".-"));
+std::set<std::string, std::less<>> targeted_components(const FaultEntry& fault) {
+  std::set<std::string, std::less<>> components;
+  if (!fault.target) return components;
+  for (const std::string& member : targets_in(**fault.target)) components.insert(component_named_by(member));
+  return components;
 }
 
 }  // namespace
@@ -66,6 +69,10 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
     // The servers are named as the engines are. Of the identity provider the real one is meant, unless the stand-in was
     // asked for.
     cell.versions[*component.engine == "auto" ? "zitadel" : *component.engine] = *component.version;
+  }
+  if (const ResolvedComponent* const postgres = stack.find("postgres")) {
+    const auto patroni = CHAMBER_TRY(postgres->settings.maybe<std::string>("patroni"));
+    if (patroni) cell.versions["patroni"] = *patroni;
   }
   CHAMBER_CHECK(take_settings(stack, "vault", cell.vault_settings));
   CHAMBER_CHECK(take_settings(stack, "postgres", cell.postgres_settings));
@@ -101,8 +108,7 @@ Result<chamber::Stack> cell_stack(const Plan& plan, TeamsFiles files) {
 std::set<std::string, std::less<>> losing_power(const Plan& plan) {
   std::set<std::string, std::less<>> components;
   for (const FaultEntry& fault : plan.faults) {
-    if (std::ranges::find(kOnDisks, *fault.kind) == kOnDisks.end() || !fault.target) continue;
-    components.insert(component_of(**fault.target));
+    if (std::ranges::find(kOnDisks, *fault.kind) != kOnDisks.end()) components.merge(targeted_components(fault));
   }
   return components;
 }
@@ -110,7 +116,7 @@ std::set<std::string, std::less<>> losing_power(const Plan& plan) {
 std::set<std::string, std::less<>> limited_in_memory(const Plan& plan) {
   std::set<std::string, std::less<>> components;
   for (const FaultEntry& fault : plan.faults) {
-    if (*fault.kind == "limit_memory" && fault.target) components.insert(component_of(**fault.target));
+    if (*fault.kind == "limit_memory") components.merge(targeted_components(fault));
   }
   return components;
 }
@@ -131,7 +137,8 @@ std::set<std::string, std::less<>> upgrades_of(const Plan& plan) {
     if (!to || !*to) continue;
     if (*fault.kind == "postgres.upgrade") servers.insert("postgresql@" + **to);
     if (*fault.kind != "upgrade" || !fault.target) continue;
-    const std::string server = exchanged_server(component_of(**fault.target));
+    // The members of a list are of one component here (scenarios/language/validate.cc).
+    const std::string server = exchanged_server(component_named_by(**fault.target));
     if (!server.empty()) servers.insert(fmt::format("{}@{}", server, **to));
   }
   return servers;

@@ -114,5 +114,17 @@ TEST(CellStack, AVersionOfIdentityIsTheRealServersUnlessTheStandInIsAskedFor) {
   EXPECT_EQ(cell("{identity: {nodes: 1, engine: standin, version: 0.1}}")->server("standin"), "standin@0.1");
 }
 
+TEST(CellStack, PatroniHasAVersionOfItsOwn) {
+  const auto stack = cell("{postgres: {nodes: 2, version: 15, patroni: 3.1.0}}");
+  ASSERT_TRUE(stack.ok()) << stack.error().message();
+  EXPECT_EQ(stack->server("patroni"), "patroni@3.1.0");
+  EXPECT_EQ(stack->server("postgresql"), "postgresql@15");
+  EXPECT_EQ(cell("{postgres: {patroni: 3.10}}")->server("patroni"), "patroni@3.10");
+  EXPECT_EQ(cell("{postgres: 2}")->server("patroni"), "patroni");
+  const auto wrong = stack_of({.file = "a", .text = "stack: {postgres: {patroni: latest}}"}, standard_vocabulary());
+  ASSERT_FALSE(wrong.ok());
+  EXPECT_EQ(wrong.error().message(), "a:1:19: patroni is \"latest\", which is not a version; write one such as 3.1.0");
+}
+
 }  // namespace
 }  // namespace chamber::language

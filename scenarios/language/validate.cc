@@ -7,6 +7,7 @@
 #include <set>
 
 #include "fixtures/servers/version.h"
+#include "harness/cell/target_list.h"
 
 namespace chamber::language {
 namespace {
@@ -58,11 +59,7 @@ class Validation {
                                          document::to_text(fault.end()), document::to_text(fault.end())));
       }
       action(fault, *vocabulary_.fault(*fault.kind));
-      if (fault.target) target(**fault.target, fault.target->source);
-      if (fault.target && **fault.target == kClients) {
-        mistakes_.add(fault.target->source,
-                      "clients can't be hurt; name them as the other end of a link, `to: clients`");
-      }
+      if (fault.target) fault_target(fault);
       parameters(fault.parameters, vocabulary_.fault(*fault.kind)->parameters);
     }
   }
@@ -165,10 +162,25 @@ class Validation {
                                      component, std::max<std::int64_t>(1, vocabulary_.component(component)->minimal)));
   }
 
-  void target(const std::string& name, const Source& where) {
-    const std::optional<TargetPlace> place = place_of(vocabulary_, name);
-    if (!place || name == kClients) return;
-    need_nodes(place->component, place->least_nodes, quote(name), where);
+  void target(const std::string& written, const Source& where) {
+    for (const std::string& name : targets_in(written)) {
+      const std::optional<TargetPlace> place = place_of(vocabulary_, name);
+      if (place && name != kClients) need_nodes(place->component, place->least_nodes, quote(name), where);
+    }
+  }
+
+  void fault_target(const FaultEntry& fault) {
+    const Source& where = fault.target->source;
+    target(**fault.target, where);
+    std::set<std::string> components;
+    for (const std::string& name : targets_in(**fault.target)) components.insert(component_named_by(name));
+    if (components.contains(kClients)) {
+      mistakes_.add(where, "clients can't be hurt; name them as the other end of a link, `to: clients`");
+    } else if (*fault.kind == "upgrade" && components.size() > 1) {
+      mistakes_.add(where, fmt::format("an upgrade installs one server, but the list has nodes of {}; write one "
+                                       "upgrade for each component",
+                                       fmt::join(components, " and ")));
+    }
   }
 
   void need_nodes(const std::string& component, std::int64_t least, const std::string& by, const Source& where) {
@@ -198,11 +210,12 @@ class Validation {
 
   void need_target_of(const FaultEntry& fault, const FaultSpec& spec, const std::vector<std::string>& components) {
     if (!fault.target) return;
-    const std::optional<TargetPlace> place = place_of(vocabulary_, **fault.target);
-    if (!place || std::ranges::find(components, place->component) != components.end()) return;
-    mistakes_.add(fault.target->source,
-                  fmt::format("{} is done to nodes of {}, and {} is of {}", spec.name, fmt::join(components, " or "),
-                              quote(**fault.target), place->component));
+    for (const std::string& name : targets_in(**fault.target)) {
+      const std::optional<TargetPlace> place = place_of(vocabulary_, name);
+      if (!place || std::ranges::find(components, place->component) != components.end()) continue;
+      mistakes_.add(fault.target->source, fmt::format("{} is done to nodes of {}, and {} is of {}", spec.name,
+                                                      fmt::join(components, " or "), quote(name), place->component));
+    }
   }
 
   void need_setting(const FaultEntry& fault, const FaultSpec& spec) {

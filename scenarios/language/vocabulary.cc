@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <cctype>
 #include <limits>
+#include <set>
 
 #include "fixtures/broken/breakages.h"
+#include "harness/cell/target_list.h"
 
 namespace chamber::language {
 namespace {
@@ -72,6 +74,22 @@ std::string_view component_of_node(std::string_view node) {
   return node.substr(0, dash);
 }
 
+// A symbolic target or the name of a node.
+Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
+  const Shape<std::string> by_name = document::one_of("a target", names_of(vocabulary.targets));
+  std::vector<std::string> components;
+  for (const ComponentSpec& spec : vocabulary.components) components.push_back(spec.name);
+  const std::string node_pattern = fmt::format("^({})-[0-9]$", fmt::join(components, "|"));
+  const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
+  const auto read = [by_name, components](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+    const bool is_node =
+        node.kind == Node::Kind::kScalar &&
+        std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
+    return is_node ? std::optional(node.text) : by_name.read(node, mistakes);
+  };
+  return {"a target", schema, read, [](const std::string& name) { return Json(name); }};
+}
+
 }  // namespace
 
 const ComponentSpec* Vocabulary::component(std::string_view name) const {
@@ -94,19 +112,30 @@ const BudgetSpec* Vocabulary::budget(std::string_view name) const {
 }
 
 Shape<std::string> target_shape(const Vocabulary& vocabulary) {
-  const Shape<std::string> by_name = document::one_of("a target", names_of(vocabulary.targets));
-  std::vector<std::string> components;
-  for (const ComponentSpec& spec : vocabulary.components) components.push_back(spec.name);
-  const std::string node_pattern = fmt::format("^({})-[0-9]$", fmt::join(components, "|"));
-  const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
-  const auto read = [by_name, components](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
-    const bool is_node =
-        node.kind == Node::Kind::kScalar &&
-        std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
-    return is_node ? std::optional(node.text) : by_name.read(node, mistakes);
+  constexpr std::size_t kMostMembers = 20;
+  const Shape<std::string> single = document::define("single_target", single_target_shape(vocabulary));
+  const auto list = document::list_of(single, "a list of targets", 1, kMostMembers);
+  const auto read = [single, list](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+    if (node.kind != Node::Kind::kList) return single.read(node, mistakes);
+    const std::optional<std::vector<std::string>> members = list.read(node, mistakes);
+    if (!members) return std::nullopt;
+    std::set<std::string> seen;
+    for (std::size_t i = 0; i < members->size(); ++i) {
+      if (seen.insert((*members)[i]).second) continue;
+      mistakes.add(node.items[i].source,
+                   fmt::format("{} is in the list twice; remove one of them", document::quote((*members)[i])));
+      return std::nullopt;
+    }
+    return fmt::format("{}", fmt::join(*members, kTargetSeparator));
   };
+  const auto write = [list](const std::string& target) {
+    const std::vector<std::string> members = targets_in(target);
+    return members.size() == 1 ? Json(target) : list.write(members);
+  };
+  Json list_schema = list.schema();
+  list_schema["uniqueItems"] = true;
   return document::define<std::string>("target",
-                                       {"a target", schema, read, [](const std::string& name) { return Json(name); }});
+                                       {"a target", Json{{"anyOf", {single.schema(), list_schema}}}, read, write});
 }
 
 std::vector<document::Named> breakage_choices(std::string_view component) {

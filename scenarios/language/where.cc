@@ -2,14 +2,19 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "harness/cell/target_list.h"
 #include "scenarios/language/vocabulary.h"
 
 namespace chamber::language {
 
 namespace {
 
-bool is_of_store(const std::string& target) {
-  return target.starts_with("dcs.") || target.starts_with("dcs-");
+// Whether the target, or any member of a list, is of this component.
+bool includes(const std::string& target, std::string_view component) {
+  return std::ranges::any_of(targets_in(target),
+                             [&](const std::string& member) { return component_named_by(member) == component; });
 }
 
 bool has_backups(const ResolvedStack& stack) {
@@ -36,13 +41,14 @@ std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan) {
     if (impossible != substrate.no_faults.end())
       return fmt::format("the fault {}: {}", *fault.kind, impossible->second);
     const auto to = fault.parameters.maybe<std::string>("to");
-    const bool aims_at_store = (fault.target && is_of_store(**fault.target)) || (to && *to && is_of_store(**to));
+    const bool aims_at_store =
+        (fault.target && includes(**fault.target, "dcs")) || (to && *to && includes(**to, "dcs"));
     if (no_store && aims_at_store) {
       return fmt::format(
           "the fault {} is of dcs, and Patroni's store is {} itself there; `--set stack.postgres.store=etcd` has etcd",
           *fault.kind, substrate.name);
     }
-    if (to && *to && **to == kClients && !substrate.no_client_links.empty()) {
+    if (to && *to && includes(**to, kClients) && !substrate.no_client_links.empty()) {
       return fmt::format("the fault {} to {}: {}", *fault.kind, kClients, substrate.no_client_links);
     }
   }

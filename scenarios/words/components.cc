@@ -25,6 +25,26 @@ std::string patroni_timing(const ResolvedComponent& postgres) {
       document::to_text(*loop_wait + 2 * *retry_timeout));
 }
 
+ParameterSpec patroni_version() {
+  return {.name = "patroni",
+          .doc =
+              "Patroni's version, such as 3.1.0; `chamber servers get patroni@3.1.0` installs it. The default is the "
+              "pinned version."};
+}
+
+bool is_dotted_number(const std::string& text) {
+  return text.find_first_not_of("0123456789.") == std::string::npos && !text.starts_with('.') && !text.ends_with('.') &&
+         text.find("..") == std::string::npos;
+}
+
+std::string postgres_rule(const ResolvedComponent& postgres) {
+  const auto patroni = postgres.settings.get<std::string>("patroni");
+  if (patroni && !is_dotted_number(*patroni)) {
+    return fmt::format("patroni is {}, which is not a version; write one such as 3.1.0", document::quote(*patroni));
+  }
+  return patroni_timing(postgres);
+}
+
 // What may be hurt of so many nodes: where a majority does the work (Raft, and MinIO's writes), where each one does,
 // and where a commit is on the primary and one standby.
 constexpr auto kMinority = [](std::int64_t nodes) { return (nodes - 1) / 2; };
@@ -56,6 +76,8 @@ std::vector<ParameterSpec> and_what_chaos_may(std::vector<ParameterSpec> setting
 }
 
 ComponentSpec postgres() {
+  std::vector<ParameterSpec> settings = PostgresSettings::table().specs();
+  settings.push_back(patroni_version());
   return {.name = "postgres",
           .doc = "PostgreSQL under Patroni, with automatic failover.",
           .minimal = 1,
@@ -64,8 +86,8 @@ ComponentSpec postgres() {
           .needs = {"dcs", "loadbalancer"},
           .needs_when = {{"backups", "true", "vault"}, {"backups", "true", "objectstore"}},
           .engines = {{"postgresql", "PostgreSQL and Patroni."}},
-          .settings = and_what_chaos_may(PostgresSettings::table().specs()),
-          .rule = patroni_timing};
+          .settings = and_what_chaos_may(std::move(settings)),
+          .rule = postgres_rule};
 }
 
 std::string vault_shares(const ResolvedComponent& vault) {

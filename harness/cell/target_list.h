@@ -1,0 +1,30 @@
+// A fault's target may be a list. Plans keep it as one string, with the members separated by ", ":
+// "postgres.primary, dcs.leader".
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace chamber {
+
+inline constexpr std::string_view kTargetSeparator = ", ";
+
+// The members of a list, in the order in which they were written. A single target is a list of one.
+[[nodiscard]] inline std::vector<std::string> targets_in(std::string_view target) {
+  std::vector<std::string> members;
+  for (auto end = target.find(kTargetSeparator); end != std::string_view::npos; end = target.find(kTargetSeparator)) {
+    members.emplace_back(target.substr(0, end));
+    target.remove_prefix(end + kTargetSeparator.size());
+  }
+  members.emplace_back(target);
+  return members;
+}
+
+// The component that a single target, a workload or an action belongs to: "postgres" for "postgres.primary" and for
+// "postgres-0".
+[[nodiscard]] inline std::string component_named_by(std::string_view name) {
+  return std::string(name.substr(0, name.find_first_of(".-")));
+}
+
+}  // namespace chamber
