@@ -169,7 +169,7 @@ class Planner {
     const std::size_t scenario_axis = axis("scenario");
     for (std::size_t v = 0; v < axes_.size(); ++v) {
       if (!axes_[v].name.starts_with(kVersionAxis)) continue;
-      const std::string component = axes_[v].name.substr(kVersionAxis.size());
+      const std::string component = versioned_by(axes_[v].name.substr(kVersionAxis.size())).component;
       std::vector<bool> lacking;
       for (std::size_t s = 0; s < axes_[scenario_axis].values.size(); ++s) {
         const Fitted& fitted =
@@ -306,8 +306,8 @@ class Planner {
       test.estimate.seconds = fitted.bring_up_s;
     }
     if (name.starts_with(kVersionAxis) && value != kPinned) {
-      const std::string component = name.substr(kVersionAxis.size());
-      test.arguments.insert(test.arguments.end(), {"--set", fmt::format("stack.{}.version={}", component, value)});
+      const auto [component, key] = versioned_by(name.substr(kVersionAxis.size()));
+      test.arguments.insert(test.arguments.end(), {"--set", fmt::format("stack.{}.{}={}", component, key, value)});
     }
   }
 

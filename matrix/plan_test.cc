@@ -177,6 +177,14 @@ TEST_F(MatrixPlan, VersionsAreAxesOfTheComponentsThatACaseHas) {
   EXPECT_THAT(because(made), HasSubstr("1 × does not fit: there is no vault in it"));
 }
 
+TEST_F(MatrixPlan, PatroniHasAVersionAxisOfItsOwn) {
+  const Plan made = good(std::string(kHead) +
+                         "axes:\n  environment: [production]\n  configuration: [minimal]\n"
+                         "  versions: {patroni: [3.1.0]}\n  scenario: [failover/*]\n");
+  EXPECT_THAT(ids(made), testing::ElementsAre("production.minimal.local.3-1-0.complete.postgres-killed"));
+  EXPECT_THAT(made.cases.at(0).arguments, Contains("stack.postgres.patroni=3.1.0"));
+}
+
 TEST_F(MatrixPlan, ExclusionsAndConstraintsLeaveOutAndSayWhy) {
   const Plan made = good(std::string(kHead) +
                          "axes: {environment: [development, production], configuration: [minimal], "

@@ -58,6 +58,10 @@ int Axis::index_of(std::string_view value) const {
   return found == values.end() ? -1 : static_cast<int>(found - values.begin());
 }
 
+VersionSetting versioned_by(const std::string& name) {
+  return name == "patroni" ? VersionSetting{"postgres", "patroni"} : VersionSetting{name, "version"};
+}
+
 std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources, Mistakes& mistakes) {
   const std::vector<std::string> phases = {kComplete, "bootstrap", "vault-init", "secrets", "applications"};
   std::vector<Axis> axes;
@@ -72,7 +76,7 @@ std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
   axes.push_back(known_values("substrate", matrix.axes.substrate, substrates, "substrate", mistakes));
   for (const auto& [component, versions] : matrix.axes.versions) {
     Axis axis{"version." + component, {}};
-    if (sources.vocabulary.component(component) == nullptr) {
+    if (sources.vocabulary.component(versioned_by(component).component) == nullptr) {
       mistakes.add(versions.front().source,
                    fmt::format("there is no component {}, whose versions these are", component));
     }

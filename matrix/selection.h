@@ -18,6 +18,13 @@ struct Axis {
   [[nodiscard]] int index_of(std::string_view value) const;  // -1: it has no such value
 };
 
+// Where a stack has the version that the axis version.NAME varies. Patroni is not a component but a part of postgres.
+struct VersionSetting {
+  std::string component;
+  std::string key;
+};
+[[nodiscard]] VersionSetting versioned_by(const std::string& name);
+
 // In the order in which ids and reports name them; the scenario comes last.
 [[nodiscard]] std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
                                              document::Mistakes& mistakes);
