@@ -80,8 +80,11 @@ kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, serve
 
 TeamPlatform foresee(const kubernetes::PlatformFile& platform, servers::Surroundings surroundings) {
   const kubernetes::Forecast forecast = forecast_of(platform, std::move(surroundings));
-  TeamPlatform team{
-      .file = platform.file.string(), .components = {}, .remarks = {}, .kubernetes_nodes = platform.kubernetes_nodes};
+  TeamPlatform team{.file = platform.file.string(),
+                    .components = {},
+                    .remarks = {},
+                    .kubernetes_nodes = platform.kubernetes_nodes,
+                    .built_in = platform.built_in};
   try {
     team.components = kubernetes::recognise(forecast.inventory, platform.hints());
   } catch (const nlohmann::json::exception& problem) {  // no API server has held these to their schemas

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "fixtures/broken/breakages.h"
+#include "harness/cell/target_list.h"
 #include "scenarios/language/cell_stack.h"
 
 namespace chamber {
@@ -19,11 +21,16 @@ constexpr std::array kNeedsOurs{
 constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
                                        "vault.rotate-database-root", "vault.watch-passwords"};
 
+// Whether a target, or any member of a list, is of this component or role.
+bool aims_at(const std::string& target, const std::string& what) {
+  return std::ranges::any_of(targets_in(target), [&](const std::string& member) { return member.starts_with(what); });
+}
+
 // The first fault that is of this component or role, or is aimed at it; empty: none is.
 std::string fault_of(const language::Plan& plan, const std::string& what) {
   for (const language::FaultEntry& fault : plan.faults) {
     const std::string to = fault.parameters.maybe<std::string>("to").value_or(std::nullopt).value_or("");
-    if (fault.kind->starts_with(what) || (fault.target && (*fault.target)->starts_with(what)) || to.starts_with(what)) {
+    if (fault.kind->starts_with(what) || (fault.target && aims_at(**fault.target, what)) || aims_at(to, what)) {
       return fault.name();
     }
   }
@@ -58,7 +65,7 @@ std::string word_that_needs_ours(const FoundComponent& found, const language::Pl
   for (const language::FaultEntry& fault : plan.faults) {
     if (needs_ours(*fault.kind)) return *fault.kind;
     const bool replaces =
-        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && (*fault.target)->starts_with(found.component));
+        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && aims_at(**fault.target, found.component));
     if (replaces && !found.pods.front().has_successors()) return *fault.kind;
   }
   return "";
@@ -74,6 +81,7 @@ std::string setting_of_ours(const FoundComponent& found, const language::Plan& p
              (name == "backups" && text == "true");
     }
     if (found.component != "postgres") return false;
+    if (name == "patroni") return true;
     const document::Parameters usual = PostgresSettings::table().write({});
     const auto* const value = usual.find(name);
     return value != nullptr && document::to_text(value->value) != text;
@@ -126,16 +134,69 @@ std::string why_not_broken(const FoundComponent& found, const language::Plan& pl
   return "";
 }
 
+// The component that a verdict on this target, workload, action or role is about; empty for any other name. Supporting
+// servers count as the component that they support.
+std::string component_judged_by(const std::string& name) {
+  static const std::map<std::string, std::string> kComponents = {
+      {"vault", "vault"},       {"application", "vault"},     {"transit", "vault"},
+      {"kms", "vault"},         {"postgres", "postgres"},     {"dcs", "postgres"},
+      {"identity", "identity"}, {"loadbalancer", "postgres"}, {"objectstore", "objectstore"}};
+  const auto found = kComponents.find(component_named_by(name));
+  return found == kComponents.end() ? "" : found->second;
+}
+
+// The components that the plan's verdict is about, each with the first fault, load or check that makes it so.
+std::map<std::string, std::string> components_judged_by(const language::Plan& plan) {
+  std::map<std::string, std::string> judged;
+  for (const language::FaultEntry& fault : plan.faults) {
+    for (const std::string& name : targets_in(fault.target ? **fault.target : *fault.kind)) {
+      judged.emplace(component_judged_by(name), "the fault " + fault.name());
+    }
+  }
+  for (const language::LoadEntry& load : plan.load) {
+    judged.emplace(component_judged_by(*load.workload), "the load " + *load.name());
+  }
+  for (const language::CheckEntry& check : plan.checks) {
+    const auto is_subject = [&](const language::LoadEntry& load) { return *load.name() == *check.subject; };
+    if (std::ranges::any_of(plan.load, is_subject)) continue;
+    judged.emplace(component_judged_by(*check.subject), fmt::format("the check {} {}", check.kind, *check.subject));
+  }
+  judged.erase("");
+  return judged;
+}
+
+bool may_test_built_in(const TeamPlatform& platform, const std::string& component) {
+  return std::ranges::find(platform.built_in, component) != platform.built_in.end();
+}
+
+// A verdict about a built-in component would be taken for one about the team's platform.
+std::string why_not_built_in(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
+                             const language::Plan& plan) {
+  std::vector<std::string> reasons;
+  std::vector<std::string> allowed = platform.built_in;
+  for (const auto& [component, cause] : components_judged_by(plan)) {
+    const bool is_theirs = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
+    if (is_theirs || may_test_built_in(platform, component)) continue;
+    reasons.push_back(fmt::format("the built-in {} ({})", component, cause));
+    allowed.push_back(component);
+  }
+  if (reasons.empty()) return "";
+  return fmt::format(
+      "the verdict would be about {}, not about the platform; `chamber doctor --on` shows what was detected. To test "
+      "built-in components too, write `test_built_in: [{}]` in the platform file",
+      fmt::join(reasons, " and "), fmt::join(allowed, ", "));
+}
+
 // A pass would be taken for one of theirs.
 std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
                            const language::Plan& plan) {
-  if (tested.empty()) return "nothing of theirs would be tested by it";
+  if (tested.empty() && platform.built_in.empty()) return "nothing of theirs would be tested by it";
   for (const FoundComponent& found : platform.components) {
     const auto count = std::ranges::count(tested, found.component, &FoundComponent::component);
     if (count > 1)
       return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
     const std::string fault = fault_of(plan, found.component);
-    if (count == 0 && !fault.empty())
+    if (count == 0 && !fault.empty() && !may_test_built_in(platform, found.component))
       return fmt::format("{} would hurt our {}, and not theirs", fault, found.component);
   }
   return "";
@@ -177,7 +238,7 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
     if (found->component != "postgres") continue;
     if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
   }
-  return "";
+  return platform.whole ? why_not_built_in(platform, tested, plan) : "";
 }
 
 }  // namespace chamber

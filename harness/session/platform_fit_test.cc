@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <cstdlib>
+#include <fstream>
+
 #include "harness/base/home.h"
 #include "harness/session/foreseen_platform.h"
 #include "scenarios/language/cell_stack.h"
@@ -151,6 +154,109 @@ TEST(TeamPlatform, InACellThatHasOursBesideTheirsOursIsNotTakenForTheirs) {
   };
   EXPECT_EQ(in_cell("{postgres: 3}"), "");
   EXPECT_THAT(in_cell("production"), testing::HasSubstr("nothing of theirs"));
+}
+
+// A platform file with a MinIO that is recognised and an OpenBao that is not.
+class OpenBaoBesideMinio : public testing::Test {
+ protected:
+  void SetUp() override {
+    std::string pattern = (std::filesystem::temp_directory_path() / "chamber-platform-XXXXXX").string();
+    ASSERT_NE(mkdtemp(pattern.data()), nullptr);
+    folder_ = pattern;
+    std::ofstream(folder_ / "all.yaml") << R"(apiVersion: v1
+kind: Secret
+metadata: {name: blobs}
+stringData: {rootUser: tester, rootPassword: only-for-this-test}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: blobs}
+spec:
+  replicas: 4
+  selector: {matchLabels: {app: minio, release: blobs}}
+  template:
+    metadata: {labels: {app: minio, release: blobs}}
+    spec:
+      containers:
+        - name: server
+          image: minio
+          env:
+            - {name: MINIO_ROOT_USER, valueFrom: {secretKeyRef: {name: blobs, key: rootUser}}}
+            - {name: MINIO_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: blobs, key: rootPassword}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: blobs}
+spec: {selector: {app: minio, release: blobs}, ports: [{name: http, port: 9000}]}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: safe}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app.kubernetes.io/name: openbao}}
+  template:
+    metadata: {labels: {app.kubernetes.io/name: openbao}}
+    spec: {containers: [{name: server, image: openbao}]}
+)";
+  }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
+
+  Result<TeamPlatform> platform_with(const std::string& line) {
+    std::ofstream(folder_ / "platform.yaml") << "source: [{manifests: all.yaml, namespace: team}]\n" << line;
+    return foresee(CHAMBER_TRY(kubernetes::read_platform(folder_ / "platform.yaml")), {});
+  }
+  static language::Plan shipped(const std::string& name) {
+    return language::make_plan({.file = home_folder() / "scenarios" / (name + ".yaml")},
+                               language::standard_vocabulary())
+        .value();
+  }
+
+  std::filesystem::path folder_;
+};
+
+TEST_F(OpenBaoBesideMinio, TheBuiltInVaultIsNotKilledInItsPlace) {
+  const TeamPlatform platform = platform_with("").value();
+  EXPECT_THAT(why_not_on(platform, shipped("failover/vault-leader-killed")),
+              testing::AllOf(testing::HasSubstr("about the built-in vault (the fault kill vault.leader)"),
+                             testing::HasSubstr("`test_built_in: [vault]`")));
+  EXPECT_EQ(why_not_on(platform, shipped("failover/objectstore-node-lost")), "") << "Vault only supports it";
+}
+
+TEST_F(OpenBaoBesideMinio, LoadsActionsChecksAndListsCountToo) {
+  using testing::HasSubstr;
+  const TeamPlatform platform = platform_with("").value();
+  const auto why = [&](const char* load, const char* more) {
+    return why_not_on(platform, plan_of("{vault: 3, objectstore: 4}", load, more));
+  };
+  EXPECT_THAT(why("vault.register", "faults: [{at: 1s, do: restart, target: objectstore.one}]"),
+              HasSubstr("built-in vault (the load vault.register)"));
+  EXPECT_THAT(why("objectstore.put_get", "faults: [{at: 1s, do: vault.step-down}]"), HasSubstr("built-in vault"));
+  EXPECT_THAT(why("objectstore.put_get", "faults: [{at: 1s, do: restart, target: [objectstore.one, vault.leader]}]"),
+              HasSubstr("built-in vault"));
+  EXPECT_EQ(
+      why("objectstore.put_get", "faults: [{at: 1s, do: partition, target: objectstore.one, to: vault.all, for: 1s}]"),
+      "");
+  auto plan = plan_of("{vault: 3, objectstore: 4}", "objectstore.put_get");
+  plan.checks.front().kind = "roles_kept";
+  plan.checks.front().subject.value = "vault.leader";
+  EXPECT_THAT(why_not_on(platform, plan), HasSubstr("built-in vault (the check roles_kept vault.leader)"));
+}
+
+TEST_F(OpenBaoBesideMinio, ThePlatformFileCanAskForABuiltInComponent) {
+  const TeamPlatform asked = platform_with("test_built_in: [vault]\n").value();
+  ASSERT_TRUE(remember(asked, folder_));
+  const TeamPlatform platform = platform_in(folder_).value().value();  // as `run --in` reads it
+  EXPECT_EQ(why_not_on(platform, shipped("failover/vault-leader-killed")), "");
+  EXPECT_EQ(why_not_on(platform, plan_of("{vault: 3}", "vault.register")), "");
+  EXPECT_THAT(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")),
+              testing::HasSubstr("`test_built_in: [vault, postgres]`"));
+  EXPECT_THAT(platform_with("test_built_in: [valut]\n").error().message(), testing::HasSubstr("platform.yaml:2:17: "));
+}
+
+TEST(TeamPlatform, AVersionOfPatroniCannotBeAskedOfTheirs) {
+  EXPECT_THAT(why_not("{postgres: {nodes: 3, patroni: 3.1.0}}", "postgres.append"),
+              testing::HasSubstr("stack.postgres.patroni is 3.1.0"));
 }
 
 }  // namespace

@@ -91,7 +91,8 @@ const document::Shape<TeamPlatform>& team_shape() {
           .required("file", &T::file, document::any_text(), "")
           .required("components", &T::components, document::many(found_shape()), "")
           .required("remarks", &T::remarks, document::many(clue_shape()), "")
-          .optional("kubernetes_nodes", &T::kubernetes_nodes, document::count<std::int64_t>(), "");
+          .optional("kubernetes_nodes", &T::kubernetes_nodes, document::count<std::int64_t>(), "")
+          .optional("built_in", &T::built_in, document::texts(), "");
   return shape;
 }
 
@@ -137,8 +138,11 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                                    Deadline deadline, const std::function<Result<void>()>& meanwhile) {
   const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
   const kubernetes::Ask ask = [&api](const std::string& path) { return api->list(path, Deadline::in(kind::kApiCall)); };
-  TeamPlatform team{
-      .file = platform.file.string(), .components = {}, .remarks = {}, .kubernetes_nodes = platform.kubernetes_nodes};
+  TeamPlatform team{.file = platform.file.string(),
+                    .components = {},
+                    .remarks = {},
+                    .kubernetes_nodes = platform.kubernetes_nodes,
+                    .built_in = platform.built_in};
   while (true) {
     const kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(ask));
     team.components = kubernetes::recognise(inventory, platform.hints());

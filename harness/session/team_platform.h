@@ -20,7 +20,8 @@ struct TeamPlatform {
   std::vector<FoundComponent> components;
   std::vector<Clue> remarks;
   std::int64_t kubernetes_nodes = kubernetes::PlatformFile().kubernetes_nodes;
-  bool whole = true;  // false: only foreseen, and more components or nodes may come
+  std::vector<std::string> built_in = {};  // `test_built_in` of the platform file
+  bool whole = true;                       // false: only foreseen, and more components or nodes may come
 };
 
 // In the folder of a cell with one, for who runs something in it later.
