@@ -17,6 +17,7 @@
 #include "harness/cli/commands.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cell_host.h"
+#include "harness/session/cell_timeouts.h"
 #include "harness/session/cells.h"
 #include "harness/session/progress.h"
 #include "harness/session/typed.h"
@@ -30,10 +31,9 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-constexpr int kUpTimeoutSeconds = 180;
-
-Result<json> bring_up(CellConnection& connection, const UpOptions& options, Progress& progress) {
-  return connection.command({{"do", "up"}, {"until", options.until}, {"timeout_s", kUpTimeoutSeconds}},
+Result<json> bring_up(CellConnection& connection, const UpOptions& options, Duration timeout, Progress& progress) {
+  const auto limit = std::chrono::ceil<std::chrono::seconds>(timeout);
+  return connection.command({{"do", "up"}, {"until", options.until}, {"timeout_s", limit.count()}},
                             [&](const json& event) { progress.event(event); });
 }
 
@@ -56,16 +56,20 @@ Result<int> up(const UpOptions& options) {
   if (!options.in.empty()) {
     const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
     CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
-    say_up(options, options.in, CHAMBER_TRY(bring_up(connection, options, progress)).at("bring_up"), progress);
+    const json result = CHAMBER_TRY(bring_up(connection, options, stored_timeouts(cell).start, progress));
+    say_up(options, options.in, result.at("bring_up"), progress);
   } else {
     const Stack stack = CHAMBER_TRY(stack_named(options.stack, options.overrides));
+    const CellTimeouts timeouts = CHAMBER_TRY(timeouts_named(options.stack, options.overrides));
     const StartCell request{.folder = options.out.empty() ? new_run_path(options.common.runs, "cell") : options.out,
-                            .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers))};
+                            .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),
+                            .stop_timeout = timeouts.stop};
     auto cell = CHAMBER_TRY(start_cell(options.on, request, stack, options.common.servers,
                                        [&](const json& event) { progress.event(event); }));
     const json opened = CHAMBER_TRY(cell->open(stack, options.common.servers));
     CHAMBER_CHECK(write_whole(cell->folder().path() / "ca.pem", opened.at("ca").get<std::string>()));
-    const json result = CHAMBER_TRY(bring_up(cell->connection(), options, progress));
+    CHAMBER_CHECK(store_timeouts(timeouts, cell->folder().path()));
+    const json result = CHAMBER_TRY(bring_up(cell->connection(), options, timeouts.start, progress));
     if (!options.attached) CHAMBER_CHECK(cell->detach());
     if (substrate_for(options.on) == kKind) {
       progress.line(fmt::format("kubectl --kubeconfig {} --namespace {} get pods",
@@ -82,15 +86,18 @@ Result<int> up(const UpOptions& options) {
 
 Result<void> down(const fs::path& cell) {
   CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
-  CHAMBER_TRY(connection.command({{"do", "down"}}));
+  const Duration timeout = stored_timeouts(cell).stop;
+  const Deadline deadline = Deadline::in(timeout);
+  const std::string doing = fmt::format("ending the cell within {} (timeouts.stop)", human(timeout));
+  CHAMBER_TRY(connection.command({{"do", "down"}}, {}, {}, deadline).context(doing));
   // Its process 1 lets the lock go when it has ended; then what it noted is removed.
-  const auto gone = eventually({"the cell to end", Deadline::in(std::chrono::seconds(20))}, [&]() -> Result<void> {
+  auto gone = eventually({"the cell to end", deadline}, [&]() -> Result<void> {
     for (const RunEntry& entry : CHAMBER_TRY(list_runs(cell.parent_path()))) {
       if (entry.path == cell && entry.state == RunState::kLive) return fail(ErrorKind::kUnavailable, "it still lives");
     }
     return {};
   });
-  CHAMBER_CHECK(gone);
+  CHAMBER_CHECK(std::move(gone).context(doing));
   CHAMBER_TRY(reap(cell.parent_path(), kind::remove_outside()));
   return {};
 }

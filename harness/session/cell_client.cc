@@ -44,7 +44,7 @@ Result<CellConnection> CellConnection::to(const fs::path& cell_folder) {
 }
 
 Result<json> CellConnection::command(const json& request, const CellEvent& on_event,
-                                     const std::vector<int>& descriptors) {
+                                     const std::vector<int>& descriptors, std::optional<Deadline> deadline) {
   CHAMBER_CHECK(channel_.send(request, descriptors));
   bool cancelled = false;
   while (true) {
@@ -52,6 +52,7 @@ Result<json> CellConnection::command(const json& request, const CellEvent& on_ev
       cancelled = true;
       CHAMBER_CHECK(channel_.send({{"do", "cancel"}}));
     }
+    if (deadline && deadline->expired()) return fail(ErrorKind::kTimeout, "the cell does not answer");
     auto message = channel_.receive(Deadline::in(kHostEvery));
     if (!message) {
       if (message.error().kind() == ErrorKind::kTimeout) continue;

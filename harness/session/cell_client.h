@@ -29,9 +29,9 @@ class CellConnection {
   static Result<CellConnection> to(const std::filesystem::path& cell_folder);
 
   // Sends a command and waits for its end; events go to `on_event`. When the user interrupts, the command is cancelled
-  // and its end still waited for.
+  // and its end still waited for. kTimeout when it has not ended by the deadline.
   Result<nlohmann::json> command(const nlohmann::json& request, const CellEvent& on_event = {},
-                                 const std::vector<int>& descriptors = {});
+                                 const std::vector<int>& descriptors = {}, std::optional<Deadline> deadline = {});
 
   // Until the user interrupts, which is no error. kHarness when the cell ends before.
   Result<void> hold();
@@ -43,6 +43,7 @@ class CellConnection {
 struct StartCell {
   std::filesystem::path folder;  // made
   std::vector<std::filesystem::path> keep_visible;
+  Duration stop_timeout = std::chrono::minutes(1);  // how long close() waits for the cell to be gone
 };
 
 struct TeamPlatform;  // harness/session/team_platform.h

@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-constexpr Duration kKindEnds = std::chrono::seconds(60);
+constexpr Duration kKeeperDetaches = std::chrono::seconds(60);
 constexpr Duration kHarnessAnswers = std::chrono::seconds(20);
 constexpr Duration kKeeperEvery = std::chrono::milliseconds(100);
 constexpr Duration kTheirPods = std::chrono::minutes(5);  // with images that are pulled meanwhile
@@ -33,11 +33,12 @@ json stage(const std::string& name, const char* state, Duration took) {
 
 class KindCell final : public OwnedCell {
  public:
-  KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images)
+  KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images, Duration stop_timeout)
       : folder_(std::move(folder)),
         keeper_(std::move(keeper)),
         process_(std::move(process)),
-        images_(std::move(images)) {}
+        images_(std::move(images)),
+        stop_timeout_(stop_timeout) {}
   ~KindCell() override {
     if (!open_) return;
     if (const auto closed = end(); !closed) log::error("{}", closed.error().message());
@@ -91,7 +92,7 @@ class KindCell final : public OwnedCell {
   Result<void> detach() override {
     CHAMBER_TRY(connection_->command({{"do", "detach"}}));
     CHAMBER_CHECK(keeper_.send({{"do", "detach"}}));
-    CHAMBER_TRY(process_.wait(Deadline::in(kKindEnds)));
+    CHAMBER_TRY(process_.wait(Deadline::in(kKeeperDetaches)));
     open_ = false;
     return {};
   }
@@ -147,8 +148,10 @@ class KindCell final : public OwnedCell {
     open_ = false;
     connection_.reset();
     keeper_.shut_down();  // it now does what it would do if we died
-    const auto ended = process_.wait(Deadline::in(kKindEnds));
-    if (!ended) return tl::unexpected(ended.error().context("removing the cluster"));
+    const auto ended = process_.wait(Deadline::in(stop_timeout_));
+    if (!ended)
+      return tl::unexpected(
+          ended.error().context(fmt::format("removing the cluster within {} (timeouts.stop)", human(stop_timeout_))));
     if (ended->success()) return {};
     return fail(ErrorKind::kHarness, "removing the cluster failed; {} says why",
                 (folder_.path() / "cluster-keeper.log").string());
@@ -158,6 +161,7 @@ class KindCell final : public OwnedCell {
   Channel keeper_;
   Process process_;
   kind::ImageCatalogue images_;
+  Duration stop_timeout_;
   int nodes_ = 1;  // Kubernetes nodes that carry pods
   json ports_;
   std::optional<TeamPlatform> platform_;
@@ -183,7 +187,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   for (const auto& [name, value] : surroundings.environment) spawn.environment[name] = value;
   spawn.inherited = {keeper.lock_fd, keeper.channel_fd};
   Process process = CHAMBER_TRY(Process::spawn(spawn).context("starting the keeper of the cluster"));
-  auto cell = std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images);
+  auto cell =
+      std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
                              platform.has_value(), on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, on_event));

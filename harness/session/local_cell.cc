@@ -16,12 +16,14 @@ using nlohmann::json;
 
 // More than the largest stack publishes; what is not used is closed when the cell opens.
 constexpr int kListeners = 48;
-constexpr Duration kLocalEnds = std::chrono::seconds(20);
 
 class LocalCell final : public OwnedCell {
  public:
-  LocalCell(RunFolder folder, Process process, CellConnection connection)
-      : folder_(std::move(folder)), process_(std::move(process)), connection_(std::move(connection)) {}
+  LocalCell(RunFolder folder, Process process, CellConnection connection, Duration stop_timeout)
+      : folder_(std::move(folder)),
+        process_(std::move(process)),
+        connection_(std::move(connection)),
+        stop_timeout_(stop_timeout) {}
   ~LocalCell() override {
     if (!open_) return;
     if (const auto closed = end(); !closed) log::error("{}", closed.error().message());
@@ -49,14 +51,17 @@ class LocalCell final : public OwnedCell {
     open_ = false;
     // Process 1 takes everything with it; there is nothing that a gentler way would save.
     CHAMBER_CHECK(process_.signal(SIGKILL));
-    const auto ended = process_.wait(Deadline::in(kLocalEnds));
-    if (!ended) return tl::unexpected(ended.error().context("ending the cell"));
+    const auto ended = process_.wait(Deadline::in(stop_timeout_));
+    if (!ended)
+      return tl::unexpected(
+          ended.error().context(fmt::format("ending the cell within {} (timeouts.stop)", human(stop_timeout_))));
     return folder_.close(kind::remove_outside());
   }
 
   RunFolder folder_;
   Process process_;
   CellConnection connection_;
+  Duration stop_timeout_;
   bool open_ = true;
 };
 
@@ -84,7 +89,7 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request) {
   isolation.keep_visible.push_back(folder.path());
   Process process = CHAMBER_TRY(start_isolated(isolation));
   return std::unique_ptr<OwnedCell>(
-      new LocalCell(std::move(folder), std::move(process), CellConnection(std::move(ours))));
+      new LocalCell(std::move(folder), std::move(process), CellConnection(std::move(ours)), request.stop_timeout));
 }
 
 }  // namespace chamber
