@@ -13,10 +13,10 @@ namespace {
 
 // What asks of their nodes, or of what is behind them, what only those that we made have.
 constexpr std::array kNeedsOurs{
-    "vault.audited",          "vault.static_login",       "vault.database_credentials", "vault.block-audit",
-    "vault.rotate-audit",     "vault.rotate-static-role", "vault.rotate-database-root", "vault.watch-passwords",
-    "vault.restore",          "vault.try-access",         "vault.short-certificates",   "vault.watch-certificates",
-    "objectstore.rotate-keys"};
+    "vault.audited",           "vault.static_login",         "vault.database_credentials", "vault.block-audit",
+    "vault.rotate-audit",      "vault.rotate-static-role",   "vault.rotate-database-root", "vault.watch-passwords",
+    "vault.restore",           "vault.try-access",           "vault.short-certificates",   "vault.watch-certificates",
+    "objectstore.rotate-keys", "postgres.reload-certificate"};
 
 constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
                                        "vault.rotate-database-root", "vault.watch-passwords"};

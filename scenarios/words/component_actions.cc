@@ -136,6 +136,8 @@ std::vector<FaultSpec> postgres_actions() {
                                     .bounds = document::Bounds<std::int64_t>{1 << 20, 1 << 28}};
   return {
       whole("postgres.switchover", "Patroni is asked to hand over from the primary to a standby that has everything."),
+      whole("postgres.reload-certificate",
+            "Gives each node a new certificate and Patroni a SIGHUP; every port must serve it within 10 s."),
       whole("postgres.restore",
             "The backup is restored into a fresh server, up to a point that is named now; whether every row is in "
             "it is looked at.",
