@@ -65,6 +65,10 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
     return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *run.plan.name,
                 platform.file, why_not);
   }
+  for (const auto& note : facts_of(omit_built_in(platform, run.plan))) {
+    progress.line(note.text);
+    record.found.push_back(note);
+  }
   const auto tested = tested_by(platform, run.plan);
   const auto slowest = std::ranges::max_element(tested, {}, &FoundComponent::slower);
   if (slowest != tested.end() && !(*slowest)->why_slower.empty() && !run.is_replay) {

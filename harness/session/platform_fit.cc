@@ -145,42 +145,74 @@ std::string component_judged_by(const std::string& name) {
   return found == kComponents.end() ? "" : found->second;
 }
 
-// The components that the plan's verdict is about, each with the first fault, load or check that makes it so.
-std::map<std::string, std::string> components_judged_by(const language::Plan& plan) {
-  std::map<std::string, std::string> judged;
-  for (const language::FaultEntry& fault : plan.faults) {
-    for (const std::string& name : targets_in(fault.target ? **fault.target : *fault.kind)) {
-      judged.emplace(component_judged_by(name), "the fault " + fault.name());
-    }
-  }
-  for (const language::LoadEntry& load : plan.load) {
-    judged.emplace(component_judged_by(*load.workload), "the load " + *load.name());
-  }
-  for (const language::CheckEntry& check : plan.checks) {
-    const auto is_subject = [&](const language::LoadEntry& load) { return *load.name() == *check.subject; };
-    if (std::ranges::any_of(plan.load, is_subject)) continue;
-    judged.emplace(component_judged_by(*check.subject), fmt::format("the check {} {}", check.kind, *check.subject));
-  }
-  judged.erase("");
-  return judged;
-}
-
 bool may_test_built_in(const TeamPlatform& platform, const std::string& component) {
   return std::ranges::find(platform.built_in, component) != platform.built_in.end();
 }
 
+// A plan, split by whether a verdict on the platform may rest on each part.
+struct Scope {
+  language::Plan plan;                         // without the loads and checks of other components
+  std::vector<std::string> omitted_checks;     // "latency identity.token"
+  std::map<std::string, std::string> faulted;  // other components that a fault hits, each with the first such fault
+  std::map<std::string, std::string> omitted;  // other components, each with its first omitted load or check
+};
+
+Scope scope_of(const TeamPlatform& platform, const language::Plan& plan) {
+  const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
+  // Notes the component of `name` in `into` unless the verdict may be about it.
+  const auto is_other = [&](const std::string& name, const std::string& cause,
+                            std::map<std::string, std::string>& into) {
+    const std::string component = component_judged_by(name);
+    const bool is_theirs = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
+    if (component.empty() || is_theirs || may_test_built_in(platform, component)) return false;
+    into.emplace(component, cause);
+    return true;
+  };
+  Scope scope{.plan = plan, .omitted_checks = {}, .faulted = {}, .omitted = {}};
+  for (const language::FaultEntry& fault : plan.faults) {
+    for (const std::string& name : targets_in(fault.target ? **fault.target : *fault.kind)) {
+      is_other(name, "the fault " + fault.name(), scope.faulted);
+    }
+  }
+  std::erase_if(scope.plan.load, [&](const language::LoadEntry& load) {
+    return is_other(*load.workload, "the load " + *load.name(), scope.omitted);
+  });
+  std::erase_if(scope.plan.checks, [&](const language::CheckEntry& check) {
+    const auto load = std::ranges::find_if(plan.load, [&](const auto& one) { return *one.name() == *check.subject; });
+    const std::string name = check.kind + " " + *check.subject;
+    if (!is_other(load == plan.load.end() ? *check.subject : *load->workload, "the check " + name, scope.omitted)) {
+      return false;
+    }
+    scope.omitted_checks.push_back(name);
+    return true;
+  });
+  return scope;
+}
+
+// Whether the rest still tests the scenario's guarantee. The checks of its broken variant tell which ones are central.
+bool keeps_its_purpose(const Scope& scope) {
+  if (scope.plan.load.empty() || scope.plan.checks.empty()) return false;
+  if (!scope.plan.fails_when) return true;
+  return std::ranges::all_of(*scope.plan.fails_when->checks, [&](const std::string& central) {
+    const auto is_meant = [&](const std::string& check) { return language::names_check(central, check); };
+    return std::ranges::none_of(scope.omitted_checks, is_meant) ||
+           std::ranges::any_of(scope.plan.checks,
+                               [&](const auto& check) { return is_meant(check.kind + " " + *check.subject); });
+  });
+}
+
 // A verdict about a built-in component would be taken for one about the team's platform.
-std::string why_not_built_in(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
-                             const language::Plan& plan) {
+std::string why_not_built_in(const TeamPlatform& platform, const language::Plan& plan) {
+  const Scope scope = scope_of(platform, plan);
+  std::map<std::string, std::string> needed = scope.faulted;
+  if (needed.empty() && !keeps_its_purpose(scope)) needed = scope.omitted;
+  if (needed.empty()) return "";
   std::vector<std::string> reasons;
   std::vector<std::string> allowed = platform.built_in;
-  for (const auto& [component, cause] : components_judged_by(plan)) {
-    const bool is_theirs = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
-    if (is_theirs || may_test_built_in(platform, component)) continue;
+  for (const auto& [component, cause] : needed) {
     reasons.push_back(fmt::format("the built-in {} ({})", component, cause));
     allowed.push_back(component);
   }
-  if (reasons.empty()) return "";
   return fmt::format(
       "the verdict would be about {}, not about the platform; `chamber doctor --on` shows what was detected. To test "
       "built-in components too, write `test_built_in: [{}]` in the platform file",
@@ -219,6 +251,19 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
   return tested;
 }
 
+std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan) {
+  Scope scope = scope_of(platform, plan);
+  plan = std::move(scope.plan);
+  std::vector<Clue> notes;
+  for (const auto& [component, first] : scope.omitted) {
+    notes.push_back({fmt::format("{0} is built in, so its loads and checks are omitted, such "
+                                 "as {1}; `test_built_in: [{0}]` keeps them",
+                                 component, first),
+                     platform.file});
+  }
+  return notes;
+}
+
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
   if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
     return fmt::format("it takes more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` into the platform file",
@@ -238,7 +283,7 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
     if (found->component != "postgres") continue;
     if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
   }
-  return platform.whole ? why_not_built_in(platform, tested, plan) : "";
+  return platform.whole ? why_not_built_in(platform, plan) : "";
 }
 
 }  // namespace chamber

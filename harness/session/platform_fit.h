@@ -15,5 +15,8 @@ namespace chamber {
 [[nodiscard]] std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan);
 // Why the plan can't be run on it as it is written; empty when it can, or that is not known yet.
 [[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
+// Removes the loads and checks of built-in components that the platform file does not ask to test, so that the verdict
+// is about the platform alone. Returns a note for the report on each such component.
+[[nodiscard]] std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan);
 
 }  // namespace chamber

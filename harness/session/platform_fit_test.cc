@@ -254,6 +254,43 @@ TEST_F(OpenBaoBesideMinio, ThePlatformFileCanAskForABuiltInComponent) {
   EXPECT_THAT(platform_with("test_built_in: [valut]\n").error().message(), testing::HasSubstr("platform.yaml:2:17: "));
 }
 
+TEST(TeamPlatform, LoadsAndChecksOfBuiltInComponentsAreOmitted) {
+  TeamPlatform platform;
+  platform.components = {theirs("vault", 3)};
+  const auto plan_with = [](const char* central) {
+    const std::string text = fmt::format(
+        "name: x\nabout: It works.\nstack: production\nduration: 10s\n"
+        "load: [{{workload: vault.register, rate: 5/s}}, {{workload: identity.token, as: tokens, rate: 5/s}}]\n"
+        "faults: [{{at: 1s, do: restart, target: vault.leader}}]\n"
+        "checks: [{{linearizable: vault.register}}, {{availability: tokens, at_least: 90%}}]\n"
+        "fails_when: {{about: Broken., set: [stack.vault.attended=false], checks: [{}]}}\n",
+        central);
+    return language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()).value();
+  };
+  EXPECT_THAT(why_not_on(platform, plan_with("availability")), testing::HasSubstr("the built-in identity"));
+  language::Plan plan = plan_with("linearizable");
+  EXPECT_EQ(why_not_on(platform, plan), "");
+  const std::vector<Clue> notes = omit_built_in(platform, plan);
+  ASSERT_EQ(notes.size(), 1U);
+  EXPECT_THAT(notes[0].fact, testing::HasSubstr("the load tokens; `test_built_in: [identity]`"));
+  ASSERT_EQ(plan.load.size(), 1U);
+  EXPECT_EQ(*plan.load[0].workload, "vault.register");
+  ASSERT_EQ(plan.checks.size(), 1U);
+  EXPECT_EQ(plan.checks[0].kind, "linearizable");
+
+  platform.built_in = {"identity"};
+  plan = plan_with("availability");
+  EXPECT_EQ(why_not_on(platform, plan), "");
+  EXPECT_THAT(omit_built_in(platform, plan), testing::IsEmpty());
+  EXPECT_EQ(plan.load.size(), 2U);
+}
+
+TEST(TeamPlatform, TheFirstScenarioRunsOnAPlatformThatHasOnlyVault) {
+  const auto plan = language::make_plan({.file = home_folder() / "scenarios/failover/vault-leader-killed.yaml"},
+                                        language::standard_vocabulary());
+  EXPECT_EQ(why_not_on(foreseen_with({}), plan.value()), "");
+}
+
 TEST(TeamPlatform, AVersionOfPatroniCannotBeAskedOfTheirs) {
   EXPECT_THAT(why_not("{postgres: {nodes: 3, patroni: 3.1.0}}", "postgres.append"),
               testing::HasSubstr("stack.postgres.patroni is 3.1.0"));
