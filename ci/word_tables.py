@@ -105,7 +105,8 @@ def settings(language: Language) -> str:
     of: dict[tuple[str, str], list[str]] = {}
     for name, entry in language.components.items():
         for key, schema in parameters(entry, OF_ANY_COMPONENT).items():
-            of.setdefault((f"`{key}: {default_of(schema)}`", meaning(language, key, schema)), []).append(f"`{name}`")
+            setting = f"`{key}`" if default_of(schema) is None else f"`{key}: {default_of(schema)}`"
+            of.setdefault((setting, meaning(language, key, schema)), []).append(f"`{name}`")
     return table(["Setting", "Applies to", "Meaning"], ([key, ", ".join(names), text] for (key, text), names in of.items()))
 
 
