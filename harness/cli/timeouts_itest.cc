@@ -1,7 +1,8 @@
 // `timeouts.start` and `timeouts.stop`, with real cells.
 #include <gmock/gmock.h>
-#include <sys/ptrace.h>
+#include <sched.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include "harness/base/proc.h"
 #include "harness/base/test_capability.h"
@@ -19,12 +20,13 @@ class TimeoutsTest : public ProgramTest {
                      timeouts + "\n");
   }
 
-  // A process of this test's cell for which `wanted` holds; 0 when there is none.
-  template <typename Predicate>
-  pid_t process_of_cell(const Predicate& wanted) {
-    const std::set<pid_t> all = Traces::of(root_).processes;
-    const auto found = std::ranges::find_if(all, wanted);
-    return found == all.end() ? 0 : *found;
+  // Process 1 of this test's cell; 0 when there is none.
+  pid_t init_of_cell() {
+    for (const pid_t process : Traces::of(root_).processes) {
+      const std::vector<pid_t> ids = process_ids_inwards(process);
+      if (ids.size() > 1 && ids.back() == 1) return process;
+    }
+    return 0;
   }
 };
 
@@ -42,10 +44,7 @@ TEST_F(TimeoutsTest, UpGivesUpAfterTheStartTimeout) {
 TEST_F(TimeoutsTest, DownGivesUpAfterTheStopTimeout) {
   const Ended up = chamber({"up", scenario_with("{stop: 2s}")});
   ASSERT_EQ(up.code, 0) << up.err;
-  const pid_t init = process_of_cell([](pid_t process) {
-    const std::vector<pid_t> ids = process_ids_inwards(process);
-    return ids.size() > 1 && ids.back() == 1;
-  });
+  const pid_t init = init_of_cell();
   ASSERT_GT(init, 0);
   ASSERT_EQ(kill(init, SIGSTOP), 0);
   const Ended down = chamber({"down"});
@@ -54,19 +53,25 @@ TEST_F(TimeoutsTest, DownGivesUpAfterTheStopTimeout) {
   EXPECT_THAT(down.err, testing::ContainsRegex("within 2[.0]*s \\(timeouts.stop\\)"));
 }
 
-// A PID namespace ends only when all its processes are reaped, and a traced process is reaped by its tracer.
+// A PID namespace ends only when all its processes are reaped, so a parent outside it can delay the end.
 TEST_F(TimeoutsTest, ARunGivesUpItsTeardownAfterTheStopTimeout) {
+  if (geteuid() != 0) CHAMBER_LACKS("only root may enter the PID namespace of a cell");
   const Process run = start({"run", scenario_with("{stop: 2s}")});
   wait_for_words(run, "up in");
-  const pid_t vault = process_of_cell([](pid_t process) { return program_name(process) == "vault"; });
-  ASSERT_GT(vault, 0);
-  const bool traced = ptrace(PTRACE_SEIZE, vault, nullptr, nullptr) == 0;  // NOLINT(*-vararg)
-  const Ended ended = end_of(run);
-  if (!traced) CHAMBER_LACKS("this user may not trace the processes of a cell");
-  for (int status = 0; waitpid(vault, &status, __WALL) == vault && WIFSTOPPED(status);) {
+  const Fd cell(open(fmt::format("/proc/{}/ns/pid", init_of_cell()).c_str(), O_RDONLY | O_CLOEXEC));
+  ASSERT_TRUE(cell.valid());
+  const pid_t parent = fork();
+  ASSERT_GE(parent, 0);
+  if (parent == 0) {
+    if (setns(cell.get(), CLONE_NEWPID) == 0 && fork() > 0) pause();  // its child ends at once, and is not reaped
+    _exit(0);
   }
+  const Ended ended = end_of(run);
+  kill(parent, SIGKILL);
+  waitpid(parent, nullptr, 0);
   EXPECT_NE(ended.code, 0);
-  EXPECT_THAT(text_of(only_folder() / "run.json"), testing::ContainsRegex("within 2[.0]*s \\(timeouts.stop\\)"));
+  EXPECT_THAT(json_of(only_folder() / "run.json").at("cleanup").dump(),
+              testing::ContainsRegex("within 2[.0]*s \\(timeouts.stop\\)"));
 }
 
 }  // namespace
