@@ -5,7 +5,7 @@ stack: {objectstore: 4, vault: 1}
 load:
   - {workload: objectstore.put_get, rate: 60/s, keys: 150, reads: 20%, timeout: 2s, clients: 400}
 faults:
-  - {at: 4s, do: pause, target: objectstore.one, for: 8s}
+  - {at: 4s, do: pause, target: objectstore.minority, for: 8s}
 duration: 30s
 checks:
   - {no_lost_acks: objectstore.put_get}

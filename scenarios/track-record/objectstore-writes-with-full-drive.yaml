@@ -5,7 +5,7 @@ stack: {objectstore: 4, vault: 1}
 load:
   - {workload: objectstore.put_get, rate: 40/s, keys: 20, timeout: 3s, clients: 120}
 faults:
-  - {at: 4s, do: fill_disk, target: objectstore.one, for: 10s}
+  - {at: 4s, do: fill_disk, target: objectstore.minority, for: 10s}
 duration: 24s
 checks:
   - {no_lost_acks: objectstore.put_get}
