@@ -19,6 +19,7 @@ struct AvailabilityOptions {
   Which which = Which::kAll;
   Duration margin = {};                  // see operations_of()
   std::uint64_t least_operations = 100;  // fewer in those windows: inconclusive
+  std::string before = {};               // a kind of fault: only operations before the first such fault count
 };
 
 // Evidence: how many failed, by class of error and by node.

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
+#include "harness/check/beyond_chance.h"
 #include "harness/check/errors.h"
 
 namespace chamber {
@@ -38,9 +40,15 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   result.check = fmt::format("latency {} {} {}", options.workload, quantile, to_string(options.when));
   if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
   std::vector<Duration> latencies;
+  std::map<Function, std::vector<Duration>> kinds;
+  std::uint64_t answered_in_time = 0;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
     if (!is(*operation, options.which)) continue;
-    if (const auto time = waited(history, *operation)) latencies.push_back(*time);
+    const auto time = waited(history, *operation);
+    if (!time) continue;
+    latencies.push_back(*time);
+    answered_in_time += operation->outcome == Outcome::kOk && *time <= options.at_most ? 1 : 0;
+    kinds[operation->function].push_back(*time);
   }
   result.operations = latencies.size();
   if (latencies.size() < std::max<std::uint64_t>(1, options.least_operations)) {
@@ -54,6 +62,22 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   result.judgement = observed <= options.at_most ? Judgement::kPass : Judgement::kFail;
   result.summary = fmt::format("{} of {} operations is {}, {} are allowed", quantile, latencies.size(), human(observed),
                                human(options.at_most));
+  for (auto& [kind, times] : kinds) {
+    const auto slow = std::ranges::count_if(times, [&](Duration time) { return time > options.at_most; });
+    const bool too_many = beyond_chance(static_cast<std::uint64_t>(slow), times.size(), 1 - options.quantile);
+    if (result.judgement == Judgement::kFail || !too_many) continue;
+    const Duration of_kind = exact_quantile(times, options.quantile);
+    result.judgement = Judgement::kFail;
+    result.budget->observed = seconds(of_kind) * kMilliseconds;
+    result.summary +=
+        fmt::format("; but {} of {} {} operations is {}", quantile, times.size(), to_string(kind), human(of_kind));
+  }
+  const bool confirmed =
+      static_cast<double>(answered_in_time) >= options.quantile * static_cast<double>(latencies.size());
+  if (result.judgement == Judgement::kPass && !confirmed) {
+    result.judgement = Judgement::kInconclusive;
+    result.summary += "; but clients timed out before the limit, so their latency is unknown: raise the load's timeout";
+  }
   result.evidence.push_back(fmt::format("p50 {}, p90 {}, p99 {}, p99.9 {}, max {}",
                                         human(exact_quantile(latencies, 0.5)), human(exact_quantile(latencies, 0.9)),
                                         human(exact_quantile(latencies, 0.99)), human(exact_quantile(latencies, 0.999)),

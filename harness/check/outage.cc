@@ -10,26 +10,73 @@
 namespace chamber {
 namespace {
 
+// Each operation of the load by intended start, and whether it failed or waited in a standstill.
+struct Attempt {
+  const Operation* operation = nullptr;
+  bool failed = false;
+  bool held_up = false;
+};
+
+std::vector<Attempt> attempts_of(const History& history, const OutageOptions& options,
+                                 std::vector<const Operation*> operations) {
+  // A shorter standstill is latency.
+  constexpr Duration kLeast = std::chrono::milliseconds(100);
+  constexpr Duration kMost = std::chrono::milliseconds(500);
+  const Duration still_for = options.still_for.value_or(std::clamp(options.at_most.value_or(kMost), kLeast, kMost));
+  // Final reads come long after the load.
+  std::erase_if(operations, [](const Operation* operation) { return operation->final; });
+  std::ranges::stable_sort(operations, {}, &Operation::intended);
+  const std::vector<Window> still = standstills(history, operations, still_for);
+  auto stands = still.begin();
+  std::vector<Attempt> attempts;
+  attempts.reserve(operations.size());
+  for (const Operation* operation : operations) {
+    while (stands != still.end() && stands->to <= operation->intended) ++stands;
+    const bool has_failed = failed(history, *operation, options);
+    attempts.push_back(
+        {operation, has_failed, !has_failed && stands != still.end() && operation->intended >= stands->from});
+  }
+  return attempts;
+}
+
+// `known`: the outages of the other kinds, in order.
+void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector<Outage>& known,
+                         std::vector<Outage>& found) {
+  constexpr std::uint64_t kLeastUnexplained = 3;
+  Outage run;
+  std::uint64_t unexplained = 0;
+  const auto end_run = [&] {
+    if (unexplained >= kLeastUnexplained) found.push_back(run);
+    run = {};
+    unexplained = 0;
+  };
+  auto next = known.begin();
+  for (const Attempt& attempt : attempts) {
+    if (!attempt.failed && !attempt.held_up) {
+      end_run();
+      continue;
+    }
+    const Instant at = attempt.operation->intended;
+    if (run.failed++ == 0) run.from = at;
+    run.to = at;
+    run.kind = attempt.operation->function;
+    run.held_up += attempt.held_up ? 1 : 0;
+    while (next != known.end() && next->to < at) ++next;
+    if (next == known.end() || at < next->from) ++unexplained;
+  }
+  end_run();
+}
+
 class OutageFinder {
  public:
   OutageFinder(const History& history, const OutageOptions& options) : history_(history), options_(options) {}
 
   std::vector<Outage> find(std::vector<const Operation*> operations) {
-    // Looks at what is left come long after the load.
-    std::erase_if(operations, [](const Operation* operation) { return operation->final; });
-    std::stable_sort(operations.begin(), operations.end(),
-                     [](const Operation* a, const Operation* b) { return a->intended < b->intended; });
-    const std::vector<Window> still = standstills(history_, operations, still_for());
-    auto stands = still.begin();
-    for (const Operation* operation : operations) {
+    for (const auto& [operation, has_failed, held_up] : attempts_of(history_, options_, std::move(operations))) {
       last_answer_ = std::max(last_answer_, operation->end == kNever ? operation->start : operation->end);
-      while (stands != still.end() && stands->to <= operation->intended) ++stands;
-      const bool held_up = stands != still.end() && operation->intended >= stands->from;
-      if (failed(history_, *operation, options_)) {
+      if (has_failed || held_up) {
         failure(*operation);
-      } else if (held_up) {
-        failure(*operation);
-        ++open_->held_up;
+        open_->held_up += held_up ? 1 : 0;
       } else if (open_) {
         success(*operation);
       }
@@ -43,13 +90,6 @@ class OutageFinder {
   }
 
  private:
-  // What is shorter is latency.
-  [[nodiscard]] Duration still_for() const {
-    constexpr Duration kLeast = std::chrono::milliseconds(100);
-    constexpr Duration kMost = std::chrono::milliseconds(500);
-    return options_.still_for.value_or(std::clamp(options_.at_most.value_or(kMost), kLeast, kMost));
-  }
-
   void failure(const Operation& operation) {
     if (!open_) open_ = Outage{.from = operation.intended, .to = operation.intended};
     ++open_->failed;
@@ -87,8 +127,9 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
       break;
     }
     result.evidence.push_back(
-        fmt::format("{} from {} to {}: {} operations failed{}{}", human(outage.length()), history.when(outage.from),
+        fmt::format("{} from {} to {}: {} {}operations failed{}{}", human(outage.length()), history.when(outage.from),
                     history.when(outage.to), outage.failed - outage.held_up,
+                    outage.kind ? fmt::format("{} ", to_string(*outage.kind)) : "",
                     outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
                     outage.over ? "" : "; service was not back"));
   }
@@ -123,6 +164,32 @@ std::vector<Outage> find_outages(const History& history, const OutageOptions& op
   return OutageFinder(history, options).find(std::move(operations));
 }
 
+std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
+                                  const std::vector<const Operation*>& operations) {
+  std::vector<Outage> found = find_outages(history, options, operations);
+  for (const auto& of_kind : by_kind(operations)) {
+    std::vector<const Operation*> others = operations;
+    std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
+    if (others.empty()) return found;
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, options, others), found);
+  }
+  std::ranges::stable_sort(found, {}, &Outage::from);
+  std::vector<Outage> merged;
+  for (const Outage& outage : found) {
+    if (merged.empty() || outage.from >= merged.back().to) {
+      merged.push_back(outage);
+      continue;
+    }
+    // The counts are those of the longer one: the two share operations.
+    Outage both = outage.length() > merged.back().length() ? outage : merged.back();
+    both.from = merged.back().from;
+    both.to = std::max(outage.to, merged.back().to);
+    both.over = outage.over && merged.back().over;
+    merged.back() = both;
+  }
+  return merged;
+}
+
 std::string name_of_outage(const OutageOptions& options) {
   std::string name = fmt::format("outage {}", options.workload);
   if (options.which != Which::kAll) name += fmt::format(" {}", to_string(options.which));
@@ -132,13 +199,13 @@ std::string name_of_outage(const OutageOptions& options) {
 CheckResult check_outage(const History& history, const OutageOptions& options) {
   CheckResult result;
   result.check = name_of_outage(options);
-  std::vector<const Operation*> operations = judged(history, options);
+  const std::vector<const Operation*> operations = judged(history, options);
   result.operations = operations.size();
   if (result.operations < options.least_operations) {
     result.summary = fmt::format("{} operations are too few to judge", result.operations);
     return result;
   }
-  const std::vector<Outage> outages = find_outages(history, options, std::move(operations));
+  const std::vector<Outage> outages = find_downtime(history, options, operations);
   add_evidence(history, outages, result);
   const auto longest = std::max_element(outages.begin(), outages.end(),
                                         [](const Outage& a, const Outage& b) { return a.length() < b.length(); });
@@ -147,6 +214,9 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   result.summary = outages.empty() ? "no outage"
                                    : fmt::format("{} outage{}, the longest {}", outages.size(),
                                                  outages.size() == 1 ? "" : "s", human(observed));
+  Duration total{};
+  for (const Outage& outage : outages) total += outage.length();
+  if (outages.size() > 1) result.summary += fmt::format(", {} in total", human(total));
   if (!back) result.summary += "; service was not back when the load ended";
   if (!options.at_most) {
     result.judgement = Judgement::kPass;
@@ -156,6 +226,10 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   // What had not ended may have lasted longer than was seen: within the budget so far is no pass.
   if (observed > *options.at_most) {
     result.judgement = Judgement::kFail;
+  } else if (options.total && total > *options.total) {
+    result.judgement = Judgement::kFail;
+    result.budget =
+        Budget{result.check + " in total", seconds(*options.total), seconds(total), "s", options.total_source, true};
   } else {
     result.judgement = back ? Judgement::kPass : Judgement::kInconclusive;
   }

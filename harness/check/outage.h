@@ -28,6 +28,8 @@ struct OutageOptions {
   // least.
   std::optional<Duration> still_for = {};
   std::uint64_t least_operations = 10;  // fewer: inconclusive
+  std::optional<Duration> total = {};   // of all outages together; none: report only
+  std::string total_source = "scenario";
 };
 
 struct Outage {
@@ -36,6 +38,7 @@ struct Outage {
   bool over = true;          // false: no sustained run of successes came; `to` is when the last client had its answer
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
+  std::optional<Function> kind = {};  // only this kind of operation was down for the whole time; none: any kind
   [[nodiscard]] Duration length() const { return to - from; }
 };
 
@@ -47,11 +50,18 @@ struct Outage {
 [[nodiscard]] std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
                                                std::vector<const Operation*> operations);
 
+// The outages of find_outages(), extended by those of a single kind of operation: commits that stall while reads are
+// answered. Such an outage runs from the first to the last of consecutive operations of that kind that failed or were
+// held up. It needs three of them while the other kinds were served, because a rare kind may not have been tried
+// between two outages of the whole service.
+[[nodiscard]] std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
+                                                const std::vector<const Operation*>& operations);
+
 // "outage vault.register", "outage vault.register writes".
 [[nodiscard]] std::string name_of_outage(const OutageOptions& options);
 
-// The longest outage within its budget. Evidence: each outage, and for each fault how long it took until the first
-// failure and until service was back.
+// The longest outage of find_downtime() and the sum of all, each within its limit. Evidence: each outage, and for each
+// fault how long it took until the first failure and until service was back.
 [[nodiscard]] CheckResult check_outage(const History& history, const OutageOptions& options);
 
 }  // namespace chamber

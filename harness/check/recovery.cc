@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "harness/check/outage.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -65,6 +66,14 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
                                           human(options.slice * static_cast<std::int64_t>(i)), slice.failed, slice.all,
                                           slice.slow, human(slice.longest)));
+  }
+  // A rare kind of operation that stays down is too small a share to make a slice bad.
+  const OutageOptions slow{.slower_than = options.slower_than};
+  for (const Outage& outage : find_downtime(history, slow, operations_of(history, options.workload))) {
+    if (!outage.kind || outage.to - lifted <= observed) continue;
+    observed = outage.to - lifted;
+    result.evidence.push_back(
+        fmt::format("no {} operation was well served until {} after it", to_string(*outage.kind), human(observed)));
   }
   const bool back = !is_bad(slices.back(), options.share);
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};

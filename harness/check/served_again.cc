@@ -189,7 +189,7 @@ CheckResult check_served_again(const History& history, const ServedAgainOptions&
   // A moment in which nobody is answered, long after the fault, is none of its.
   OutageOptions service = options.outage;
   service.still_for = service.still_for.value_or(std::chrono::seconds(1));
-  const std::vector<Outage> outages = find_outages(history, service, operations);
+  const std::vector<Outage> outages = find_downtime(history, service, operations);
   Duration worst{};
   std::uint64_t late = 0;
   for (const Quiet& quiet : periods) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "harness/check/availability.h"
+#include "harness/check/beyond_chance.h"
 #include "harness/check/capacity.h"
 #include "harness/check/errors.h"
 #include "harness/check/latency.h"
@@ -152,12 +153,27 @@ Judgement pass_if(bool good) {
   return good ? Judgement::kPass : Judgement::kFail;
 }
 
+// Counts of reads and of writes, and whether either exceeds the allowed share by more than chance.
+struct ByKind {
+  std::map<Function, std::pair<std::uint64_t, std::uint64_t>> bad_of_all;
+  void count(const Operation& operation, bool good) {
+    bad_of_all[operation.function].first += good ? 0 : 1;
+    ++bad_of_all[operation.function].second;
+  }
+  [[nodiscard]] bool within(std::uint64_t quarters) const {
+    return std::ranges::none_of(bad_of_all, [&](const auto& kind) {
+      return beyond_chance(kind.second.first, kind.second.second, 1 - static_cast<double>(quarters) / 4);
+    });
+  }
+};
+
 TEST(Availability, AgreesWithItsTwin) {
   expect_agreement([](Random& random, const History& history) {
     const Question asked(random);
     const std::uint64_t quarters = 1 + random.below(4);
     std::uint64_t all = 0;
     std::uint64_t good = 0;
+    ByKind kinds;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
       const auto answers_it = [&](const Operation& other) {
         return other.final && other.workload == operation.workload && other.start > operation.start &&
@@ -167,6 +183,7 @@ TEST(Availability, AgreesWithItsTwin) {
         continue;
       ++all;
       good += was_served(history, operation) ? 1 : 0;
+      kinds.count(operation, was_served(history, operation));
     }
     const bool enough = all > 0 && all >= asked.least;
     return Answers{check_availability(history, {.workload = "w",
@@ -175,7 +192,7 @@ TEST(Availability, AgreesWithItsTwin) {
                                                 .which = asked.which,
                                                 .margin = asked.margin,
                                                 .least_operations = asked.least}),
-                   enough ? pass_if(4 * good >= quarters * all) : Judgement::kInconclusive};
+                   enough ? pass_if(4 * good >= quarters * all && kinds.within(quarters)) : Judgement::kInconclusive};
   });
 }
 
@@ -186,13 +203,19 @@ TEST(Latency, AgreesWithItsTwin) {
     const Duration at_most = milliseconds(random.below(12));
     std::uint64_t all = 0;
     std::uint64_t within = 0;
+    std::uint64_t answered_within = 0;
+    ByKind kinds;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
       const bool in_vain = !was_served(history, operation) && got_no_answer(history, operation);
       if (operation.outcome != Outcome::kOk && !in_vain) continue;
       ++all;
-      within += std::min(operation.end, history.complete_until) - operation.intended <= at_most ? 1 : 0;
+      const bool quick = std::min(operation.end, history.complete_until) - operation.intended <= at_most;
+      within += quick ? 1 : 0;
+      answered_within += quick && !in_vain ? 1 : 0;
+      kinds.count(operation, quick);
     }
-    const bool enough = all > 0 && all >= asked.least;
+    const bool kept = 4 * within >= quarters * all && kinds.within(quarters);
+    const bool enough = all > 0 && all >= asked.least && (!kept || 4 * answered_within >= quarters * all);
     return Answers{check_latency(history, {.workload = "w",
                                            .quantile = static_cast<double>(quarters) / 4,
                                            .at_most = at_most,
@@ -200,7 +223,7 @@ TEST(Latency, AgreesWithItsTwin) {
                                            .which = asked.which,
                                            .margin = asked.margin,
                                            .least_operations = asked.least}),
-                   enough ? pass_if(4 * within >= quarters * all) : Judgement::kInconclusive};
+                   enough ? pass_if(kept) : Judgement::kInconclusive};
   });
 }
 
@@ -282,6 +305,10 @@ TEST(Recovery, AgreesWithItsTwin) {
       if (2 * good < all) last_bad = std::max(last_bad, slice_of(one));
     }
     Judgement expected = pass_if((last_bad + 1) * options.slice <= options.at_most);
+    for (const Outage& outage :
+         find_downtime(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
+      if (lifted && outage.kind && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
+    }
     if (expected == Judgement::kPass && last_bad == last) expected = Judgement::kInconclusive;
     if (after.empty() || after.size() < options.least_operations) expected = Judgement::kInconclusive;
     return Answers{check_recovery(history, options), expected};
@@ -406,7 +433,7 @@ TEST(ServedAgain, AgreesWithItsTwin) {
     }
     bool good = !single.late;
     for (const auto& [from, to] : stretches) {
-      for (const Outage& each : find_outages(history, options.outage, service)) {
+      for (const Outage& each : find_downtime(history, options.outage, service)) {
         bool seen = each.from < from;
         for (const Operation* operation : service) {
           seen = seen || (operation->intended >= each.from && shown_as_failed(history, *operation, to, options.met));

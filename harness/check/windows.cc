@@ -67,6 +67,12 @@ std::vector<const Operation*> operations_of(const History& history, std::string_
   return operations;
 }
 
+std::map<Function, std::vector<const Operation*>> by_kind(const std::vector<const Operation*>& operations) {
+  std::map<Function, std::vector<const Operation*>> kinds;
+  for (const Operation* operation : operations) kinds[operation->function].push_back(operation);
+  return kinds;
+}
+
 bool served(const History& history, const Operation& operation) {
   return is_served(operation.outcome, history.name(operation.error));
 }

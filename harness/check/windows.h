@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -50,6 +51,10 @@ enum class Which : std::uint8_t { kAll, kReads, kWrites };
 // with a fault some time after it ended.
 [[nodiscard]] std::vector<const Operation*> operations_of(const History& history, std::string_view workload,
                                                           When when = When::kAlways, Duration margin = {});
+
+// The operations of each kind (read, write, cas, …), in the order given.
+[[nodiscard]] std::map<Function, std::vector<const Operation*>> by_kind(
+    const std::vector<const Operation*>& operations);
 
 // See is_served().
 [[nodiscard]] bool served(const History& history, const Operation& operation);
