@@ -31,6 +31,14 @@ CheckResult run_one(const History& history, const Check& check) {
   return result;
 }
 
+// Keeps the finding, but takes it out of the verdict.
+void set_aside(const std::string& reason, CheckResult& result) {
+  if (result.judgement == Judgement::kFail) result.summary = "would fail: " + result.summary;
+  result.judgement = Judgement::kPass;
+  result.not_enforced = reason;
+  result.budget.reset();
+}
+
 // Whatever was found was found by times that are wrong.
 void doubt(CheckResult& result) {
   if (result.judgement != Judgement::kFail) return;
@@ -55,7 +63,7 @@ class Excuses {
       result.summary += "; but that can be the harness, which had too few clients";
       return;
     }
-    if (!starved_.empty() && !check.at_fixed_times &&
+    if (can_explain(starved_, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, starved_, check.error_of_time), kMachine)) {
       result.summary += "; but that can be the machine, which was starved of CPU";
       return;
@@ -65,7 +73,7 @@ class Excuses {
       result.summary += "; but that can be the machine, whose processors the servers had to share";
       return;
     }
-    if (!crowded_.empty() && !check.at_fixed_times &&
+    if (can_explain(crowded_, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time, no_server_),
                 kCrowd)) {
       result.summary += "; but that can be the machine, which has too few processors for this stack";
@@ -97,6 +105,19 @@ class Excuses {
   static constexpr std::string_view kCrowd =
       "without the time in which a server had less than a quarter of a processor";
   static constexpr std::string_view kMachine = "without the time in which the machine was starved of CPU";
+
+  // A time limit can be exceeded by no more than the stretches lasted.
+  static bool can_explain(const std::vector<Window>& stretches, CheckResult& result) {
+    if (stretches.empty()) return false;
+    Duration sum{};
+    for (const Window& stretch : stretches) sum += stretch.to - stretch.from;
+    const bool is_time_limit = result.budget && result.budget->upper && result.budget->unit == "s";
+    const double excess = is_time_limit ? result.budget->observed - result.budget->limit : 0;
+    if (excess <= seconds(sum)) return true;
+    result.evidence.push_back(fmt::format(
+        "the machine was short of CPU for {}, which does not explain {:.2f}s over the limit", human(sum), excess));
+    return false;
+  }
 
   // Whether the check fails no more on a history that lacks the cause; says so in its evidence.
   bool excuses(const Check& check, CheckResult& result, const History& history, std::string_view without) {
@@ -130,7 +151,10 @@ Verdict run_checks(const History& history, std::span<const Check> checks) {
   if (!steady) results.push_back(clock);
   Excuses excuses(history);
   for (const Check& check : checks) {
+    if (check.applies && !check.applies(history)) continue;
     results.push_back(run_one(history, check));
+    const std::string reason = check.not_enforced.empty() ? results.back().not_enforced : check.not_enforced;
+    if (!reason.empty()) set_aside(reason, results.back());
     excuses.consider(check, results.back());
     if (!steady) doubt(results.back());
   }

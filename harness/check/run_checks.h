@@ -25,6 +25,8 @@ struct Check {
   bool at_fixed_times = false;
   // Not empty: the check runs and is reported, but does not count. See CheckResult::not_enforced.
   std::string not_enforced = {};
+  // Where it is given and false, the history has nothing that the check is about, and the verdict omits the check.
+  std::function<bool(const History&)> applies = {};
 };
 
 // In order. A check that throws is inconclusive with what it threw; so is an empty list. That the history is complete

@@ -6,11 +6,20 @@
 #include <charconv>
 #include <numeric>
 
+#include "harness/check/busy_servers.h"
+
 namespace chamber {
 namespace {
 
-// For each of its slices; none for another event. Whatever else stands there is no measurement.
-std::vector<double> threads_in(const Event& event) {
+// The threads of busy servers at that moment, for each CPU.
+double own_threads(const std::vector<BusyServers>& busy, Instant at) {
+  const auto next = std::ranges::upper_bound(busy, at, {}, &BusyServers::from);
+  return next != busy.begin() && at < std::prev(next)->to ? std::prev(next)->threads_per_cpu : 0;
+}
+
+// For each of its slices, without the threads of busy servers; none for another event. Whatever else stands there is no
+// measurement.
+std::vector<double> threads_in(const Event& event, const std::vector<BusyServers>& busy) {
   std::vector<double> slices;
   if (event.kind != EventKind::kNote || event.subject != kSharedProcessors) return slices;
   const char* at = event.detail.data();
@@ -19,7 +28,8 @@ std::vector<double> threads_in(const Event& event) {
     double threads = 1;
     const auto [behind, error] = std::from_chars(at, end, threads);
     if (error != std::errc()) break;
-    slices.push_back(threads);
+    const Instant slice = event.at + kShareSlice * static_cast<std::int64_t>(slices.size());
+    slices.push_back(std::max(1.0, threads - own_threads(busy, slice)));
     at = behind == end ? end : behind + 1;
   }
   return slices;
@@ -34,10 +44,11 @@ std::string shares_text(std::span<const double> threads_for_each) {
 }
 
 std::vector<SlowStretch> shared_processors(const History& history) {
+  const std::vector<BusyServers> busy = busy_servers(history);
   std::vector<SlowStretch> shared;
   for (const Event& event : history.events) {
     Instant from = event.at;
-    for (const double threads : threads_in(event)) {
+    for (const double threads : threads_in(event, busy)) {
       if (threads > 1 && (shared.empty() || shared.back().to <= from)) {
         shared.push_back({from, from + kShareSlice, 1 / threads});
       }
@@ -49,9 +60,10 @@ std::vector<SlowStretch> shared_processors(const History& history) {
 
 std::vector<Window> crowded_time(const History& history) {
   constexpr double kThreads = 4;  // for each processor
+  const std::vector<BusyServers> busy = busy_servers(history);
   std::vector<Window> crowded;
   for (const Event& event : history.events) {
-    const std::vector<double> threads = threads_in(event);
+    const std::vector<double> threads = threads_in(event, busy);
     const double sum = std::accumulate(threads.begin(), threads.end(), 0.0);
     if (threads.empty() || sum < kThreads * static_cast<double>(threads.size())) continue;
     const Instant to = event.at + kShareSlice * static_cast<std::int64_t>(threads.size());

@@ -5,30 +5,27 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/check/busy_servers.h"
 #include "harness/check/errors.h"
 #include "harness/check/slow_clock.h"
 
 namespace chamber {
 namespace {
 
-// What waited while the machine was starved is worked off for a moment after it.
-constexpr Duration kAftermath = std::chrono::milliseconds(500);
 constexpr std::size_t kMostText = 200;
 
-// A hiccup does not explain that an answer stayed out for seconds: a share of its time must have been starved.
+// At least half of the operation's time must have been starved. Then a starved second explains the operations of one
+// second, however long their timeout is, and many short delays explain no timeout.
 bool explains(const std::vector<Window>& windows, Instant start, Instant end) {
-  constexpr Duration::rep kShare = 4;  // one in so many
   Duration starved{};
-  Instant counted = start;
   for (const Window& window : windows) {
-    const Instant from = std::max(window.from, counted);
-    const Instant to = std::min(window.to + kAftermath, end);
+    const Instant from = std::max(window.from, start);
+    const Instant to = std::min(window.to, end);
     if (to < from) continue;
     if (end == start) return true;
     starved += to - from;
-    counted = to;
   }
-  return starved > Duration{} && starved >= (end - start) / kShare;
+  return starved > Duration{} && 2 * starved >= end - start;
 }
 
 }  // namespace
@@ -48,6 +45,13 @@ std::vector<Window> starved_windows(const History& history) {
     open->to = event.at;
     open->what = fmt::format("{}: {}", event.subject.substr(kStarved.size()), event.detail);
   }
+  // The harness also wakes late when a server under test uses up the CPUs.
+  const std::vector<BusyServers> busy = busy_servers(history);
+  std::erase_if(windows, [&](const Window& window) {
+    return window.what.starts_with("harness") && std::ranges::any_of(busy, [&](const BusyServers& stretch) {
+             return window.from >= stretch.from && window.from < stretch.to;
+           });
+  });
   std::vector<Window> merged;
   for (Window& window : windows) {
     if (window.to == kNever) window.to = std::max(window.from, history.complete_until);

@@ -3,11 +3,13 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/check/busy_servers.h"
 #include "harness/check/errors.h"
 #include "harness/check/latency.h"
 #include "harness/check/linearizable.h"
 #include "harness/check/outage.h"
 #include "harness/check/run_checks.h"
+#include "harness/check/shared_processors.h"
 #include "harness/check/test_histories.h"
 
 namespace chamber {
@@ -81,7 +83,7 @@ TEST(Starvation, AnOutageThatIsLongerThanItExplainsFails) {
   starve(builder, 4000, 4500);
   const Verdict verdict = judge_starved(builder, {outage(std::chrono::seconds(3))});
   EXPECT_EQ(verdict.overall, Judgement::kFail);
-  EXPECT_THAT(result(verdict, "outage w").evidence.back(), HasSubstr("it fails too"));
+  EXPECT_THAT(result(verdict, "outage w").evidence.back(), HasSubstr("short of CPU for 500ms, which does not explain"));
   EXPECT_EQ(result(verdict, "harness in time").judgement, Judgement::kPass);
 }
 
@@ -119,7 +121,7 @@ Check never(std::vector<std::string> errors) {
 
 TEST(Starvation, TimeOutsThatAllTouchItAreInconclusive) {
   HistoryBuilder builder = failing("timeout");
-  starve(builder, 2900, 3150);
+  starve(builder, 2900, 3250);
   const CheckResult inconclusive = result(judge_starved(builder, {never({"timeout"})}), "errors w");
   EXPECT_EQ(inconclusive.judgement, Judgement::kInconclusive);
   EXPECT_THAT(inconclusive.summary, HasSubstr("3 of "));
@@ -130,7 +132,7 @@ TEST(Starvation, OneTimeOutThatDoesNotTouchItFails) {
   HistoryBuilder builder = failing("timeout");
   builder.add("w", 50'000, Function::kWrite, 0, 1, 8000, 8050, Outcome::kUnknown).error =
       builder.history().intern("timeout");
-  starve(builder, 2900, 3150);
+  starve(builder, 2900, 3250);
   const CheckResult failed = result(judge_starved(builder, {never({"timeout"})}), "errors w");
   EXPECT_EQ(failed.judgement, Judgement::kFail);
   EXPECT_THAT(failed.evidence.back(), HasSubstr("it fails too: 1 of "));
@@ -142,7 +144,7 @@ TEST(Starvation, AHiccupDoesNotExplainATimeOutOfSeconds) {
       builder.history().intern("timeout");
   starve(builder, 5000, 5060);
   EXPECT_EQ(result(judge_starved(builder, {never({"timeout"})}), "errors w").judgement, Judgement::kFail);
-  starve(builder, 6000, 7000);
+  starve(builder, 5500, 8000);
   EXPECT_EQ(result(judge_starved(builder, {never({"timeout"})}), "errors w").judgement, Judgement::kInconclusive);
 }
 
@@ -206,6 +208,32 @@ TEST(Starvation, TheClockStandsStillInEachStretch) {
   EXPECT_EQ(calm.operations[0].end, at_ms(100));
   EXPECT_EQ(calm.operations[1].start, at_ms(200));
   EXPECT_EQ(calm.operations[1].end, kNever);
+}
+
+TEST(Starvation, OneStarvedSecondExcusesOneSecond) {
+  // Clients wait 2 s in vain, so that every failure of the outage overlaps the starved second or lies next to it.
+  const auto judge = [](std::int64_t down_until) {
+    HistoryBuilder builder = steady_beside(3000, down_until);
+    for (Operation& operation : builder.history().operations) {
+      if (operation.outcome != Outcome::kOk) operation.end = operation.start + std::chrono::seconds(2);
+    }
+    starve(builder, 4000, 5000);
+    return judge_starved(builder, {outage(std::chrono::seconds(1))}).overall;
+  };
+  EXPECT_EQ(judge(4900), Judgement::kInconclusive);
+  EXPECT_EQ(judge(5100), Judgement::kFail);
+}
+
+TEST(Starvation, AServerThatUsesUpTheCpusIsNotExcusedByIt) {
+  HistoryBuilder builder = steady_beside(3000, 5000);
+  starve(builder, 3000, 4000);
+  for (const std::int64_t at : {3000, 4000}) {
+    builder.event(at, EventKind::kNote, std::string(kSharedProcessors), "8 8 8 8 8 8 8 8 8 8");
+  }
+  EXPECT_EQ(judge_starved(builder, {outage(milliseconds(1500))}).overall, Judgement::kInconclusive);
+  builder.event(3000, EventKind::kNote, std::string(kBusyServers), busy_servers_text(7.5, std::chrono::seconds(2)));
+  EXPECT_EQ(judge_starved(builder, {outage(milliseconds(1500))}).overall, Judgement::kFail);
+  EXPECT_TRUE(shared_processors(builder.history()).empty());
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -16,6 +17,7 @@
 
 #include "harness/base/fd.h"
 #include "harness/base/proc.h"
+#include "harness/check/busy_servers.h"
 #include "harness/check/shared_processors.h"
 #include "harness/check/starvation.h"
 
@@ -83,7 +85,26 @@ std::int64_t take_number(std::string_view& text) {
   return error == std::errc() ? number : 0;
 }
 
+// Zero when the process has ended or can't be inspected.
+std::uint64_t network_namespace(const Folder& processes, const char* process) {
+  struct stat link {};
+  return fstatat(processes.fd(), fmt::format("{}/ns/net", process).c_str(), &link, 0) == 0 ? link.st_ino : 0;
+}
+
 }  // namespace
+
+double busy_threads_per_cpu(const CpuAccounts& before, const CpuAccounts& after, Duration length) {
+  constexpr double kBusyShare = 0.25;
+  const double machine = seconds(length) * after.cpus;
+  double ready = 0;
+  for (const auto& [node, total] : after.nodes) {
+    const auto earlier = before.nodes.find(node);
+    const ThreadTime start = earlier == before.nodes.end() ? ThreadTime{} : earlier->second;
+    const double running = seconds(total.running - start.running);
+    if (running >= kBusyShare * machine) ready += running + seconds(total.waiting - start.waiting);
+  }
+  return machine > 0 ? ready / machine : 0;
+}
 
 // Its first line (proc(5)): user nice system idle iowait irq softirq steal …, in ticks.
 std::optional<MachineTime> machine_time() {
@@ -124,10 +145,12 @@ bool CountSchedule::due(Instant at, const MachineTime& looked) {
 
 CpuAccounts CpuReader::read(const MachineTime& machine) {
   CpuAccounts accounts{machine};
-  std::unordered_map<int, Duration> seen;
+  std::unordered_map<int, ThreadTime> seen;
   std::array<char, 512> space{};
   Folder processes(AT_FDCWD, "/proc");
+  const std::uint64_t harness = network_namespace(processes, "self");
   while (const char* const process = processes.next_number()) {
+    const std::uint64_t node = network_namespace(processes, process);
     Folder tasks(processes.fd(), fmt::format("{}/task", process).c_str());
     const ProcessStat stat = parse_process_stat(text_of(processes, fmt::format("{}/stat", process).c_str(), space));
     accounts.own += tick() * static_cast<std::int64_t>(stat.cpu_ticks);
@@ -135,17 +158,22 @@ CpuAccounts CpuReader::read(const MachineTime& machine) {
       // Nanoseconds on a CPU, and ready without one (the kernel's Documentation/scheduler/sched-stats).
       std::string_view text = text_of(tasks, fmt::format("{}/schedstat", task).c_str(), space);
       if (text.empty()) continue;
-      take_number(text);
-      const Duration waited(take_number(text));
+      const ThreadTime total{Duration(take_number(text)), Duration(take_number(text))};
       const int number = std::atoi(task);
-      const auto before = waited_.find(number);
+      const auto before = threads_.find(number);
       // A number may have been given again: then all of it is new.
-      const bool same = before != waited_.end() && before->second <= waited;
-      own_wait_ += waited - (same ? before->second : Duration::zero());
-      seen[number] = waited;
+      const bool same = before != threads_.end() && before->second.waiting <= total.waiting &&
+                        before->second.running <= total.running;
+      const ThreadTime start = same ? before->second : ThreadTime{};
+      own_wait_ += total.waiting - start.waiting;
+      seen[number] = total;
+      if (node == 0 || node == harness) continue;
+      nodes_[node].running += total.running - start.running;
+      nodes_[node].waiting += total.waiting - start.waiting;
     }
   }
-  waited_ = std::move(seen);
+  threads_ = std::move(seen);
+  accounts.nodes = nodes_;
   accounts.own_wait = own_wait_;
   return accounts;
 }
@@ -237,12 +265,22 @@ void StarvationWatch::watch(bool count) {
   CountSchedule schedule;
   Instant next = now();
   Instant next_look = next;
+  std::optional<CpuAccounts> counted;
+  Instant counted_at;
   while (true) {
     if (count && now() >= next_look) {
       next_look = now() + kLookEvery;
       const auto machine = machine_time();
       const Instant at = now();
-      if (machine && schedule.due(at, *machine)) meter_.counted(at, reader.read(*machine));
+      if (machine && schedule.due(at, *machine)) {
+        CpuAccounts accounts = reader.read(*machine);
+        meter_.counted(at, accounts);
+        const double busy = counted ? busy_threads_per_cpu(*counted, accounts, at - counted_at) : 0;
+        if (busy > 0)
+          recorder_.event(EventKind::kNote, kBusyServers, busy_servers_text(busy, at - counted_at), counted_at);
+        counted = std::move(accounts);
+        counted_at = at;
+      }
     }
     // From now on: what the reading took is not lateness.
     next = now() + kProbeEvery;

@@ -12,6 +12,7 @@
 
 #include <array>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,9 +34,14 @@ struct MachineTime {
   Duration busy{};  // the same, with what a hypervisor took
 };
 
+struct ThreadTime {
+  Duration running{};
+  Duration waiting{};  // ready, without a CPU
+};
 struct CpuAccounts : MachineTime {
   Duration own{};       // used by every process that can be seen: in a cell, those of the cell
   Duration own_wait{};  // for which their threads were ready and had no CPU, all together
+  std::map<std::uint64_t, ThreadTime> nodes = {};  // by network namespace, without that of the harness
 };
 
 // Reads /proc/stat. Nothing when the kernel doesn't tell.
@@ -68,9 +74,14 @@ class CpuReader {
   [[nodiscard]] CpuAccounts read(const MachineTime& machine);
 
  private:
-  std::unordered_map<int, Duration> waited_;  // by thread
+  std::unordered_map<int, ThreadTime> threads_;
+  std::map<std::uint64_t, ThreadTime> nodes_;
   Duration own_wait_{};
 };
+
+// The threads, running or ready, for each CPU, of the nodes that each used a quarter of the machine or more between two
+// readings that are `length` apart. Zero when no node did. See harness/check/busy_servers.h.
+[[nodiscard]] double busy_threads_per_cpu(const CpuAccounts& before, const CpuAccounts& after, Duration length);
 
 // What is made of the measurements. Measurements that follow each other and all tell of starvation are one stretch.
 // One thread.

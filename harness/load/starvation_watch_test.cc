@@ -167,5 +167,17 @@ TEST(StarvationWatch, EndsWithWhatItSaw) {
   EXPECT_TRUE((*recorder)->close());
 }
 
+TEST(BusyServers, AreTheNodesThatUsedAQuarterOfTheMachine) {
+  using std::chrono::milliseconds;
+  CpuAccounts before;
+  before.nodes[1] = {milliseconds(5000), milliseconds(5000)};
+  CpuAccounts after;
+  after.cpus = 2;
+  after.nodes[1] = {milliseconds(5400), milliseconds(9000)};  // waits much, runs little
+  EXPECT_EQ(busy_threads_per_cpu(before, after, milliseconds(1000)), 0);
+  after.nodes[2] = {milliseconds(1500), milliseconds(6500)};
+  EXPECT_DOUBLE_EQ(busy_threads_per_cpu(before, after, milliseconds(1000)), 4);
+}
+
 }  // namespace
 }  // namespace chamber::load
