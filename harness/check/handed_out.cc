@@ -131,6 +131,8 @@ class HandedOut {
           fmt::format("; {} were not tried at the end, the first {}", unanswered_.size(), unanswered_.front());
     } else if (seen_too_little(alive_, issued_)) {
       result_.summary += kSeenTooLittle;
+    } else if (revoked_ == 0) {
+      result_.summary += "; no revocation was acknowledged, so a revoked one that still works could not be seen";
     } else {
       result_.judgement = Judgement::kPass;
     }

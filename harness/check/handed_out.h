@@ -26,10 +26,10 @@ struct HandedOutOptions {
   std::string source = "scenario";
 };
 
-// Inconclusive when nothing was handed out, nothing was tried, no more than half of what was handed out was tried
-// before anybody revoked it, or when no last use (Operation::final) of some one was answered; for one that was revoked
-// that is a refusal, or an acceptance beyond the bound. One whose revocation has an unknown outcome needs no answer:
-// either is right.
+// Inconclusive when nothing was handed out or revoked, nothing was tried, no more than half of what was handed out was
+// tried before anybody revoked it, or when no last use (Operation::final) of some one was answered; for one that was
+// revoked that is a refusal, or an acceptance beyond the bound. One whose revocation has an unknown outcome needs no
+// answer: either is right.
 [[nodiscard]] CheckResult check_handed_out(const History& history, const HandedOutOptions& options);
 
 }  // namespace chamber

@@ -79,6 +79,12 @@ TEST_F(HandedOutTest, EitherAnswerIsRightAfterARevocationOfWhichNobodyKnows) {
   add(Function::kRevoke, 1, 30, -1, Outcome::kUnknown);
   use(1, 50, false, true);
   use(1, 500, true, true);
+  EXPECT_EQ(judge().judgement, Judgement::kInconclusive);
+  EXPECT_THAT(judge().summary, HasSubstr("no revocation was acknowledged"));
+  add(Function::kIssue, 2, 0, 10);
+  use(2, 20, true);
+  add(Function::kRevoke, 2, 30, 40);
+  use(2, 300, false, true);
   EXPECT_EQ(judge().judgement, Judgement::kPass);
 }
 
@@ -123,9 +129,11 @@ class HandedOutTwin {
     int alive = 0;
     bool tried = false;
     bool settled = true;
+    bool any_revoked = false;
     for (const Operation& issue : history_.operations) {
       if (issue.function != Function::kIssue || issue.outcome != Outcome::kOk) continue;
       ++issued;
+      any_revoked = any_revoked || revoked(issue);
       bool answered = false;
       bool lived = false;
       for (const Operation& use : history_.operations) {
@@ -140,7 +148,7 @@ class HandedOutTwin {
       alive += lived ? 1 : 0;
       settled = settled && (answered || (!revoked(issue) && may_be_revoked_by(issue, kNever)));
     }
-    return 2 * alive > issued && tried && settled ? Judgement::kPass : Judgement::kInconclusive;
+    return 2 * alive > issued && tried && settled && any_revoked ? Judgement::kPass : Judgement::kInconclusive;
   }
 
  private:
@@ -178,6 +186,14 @@ History handed_out_history(Random& random) {
   const std::uint16_t conflict = builder.history().intern(kConflict);
   const auto outcome = [&] { return random.chance(0.5) ? Outcome::kOk : static_cast<Outcome>(random.below(3)); };
   std::uint32_t process = 0;
+  if (random.chance(0.7)) {  // one whose whole life is right, without which few histories could pass
+    builder.add("w", process++, Function::kIssue, 0, 9, 0, 10);
+    builder.add("w", process++, Function::kUse, 0, 9, 20, 30);
+    builder.add("w", process++, Function::kRevoke, 0, 9, 40, 50);
+    Operation& refused = builder.add("w", process++, Function::kUse, 0, 9, 600, 610, Outcome::kFail);
+    refused.final = true;
+    refused.error = conflict;
+  }
   for (std::int64_t number = static_cast<std::int64_t>(random.below(3)); number >= 0; --number) {
     builder.add("w", process++, Function::kIssue, 0, number, 0, 10, random.chance(0.9) ? Outcome::kOk : outcome());
     for (std::uint64_t i = random.below(4); i > 0; --i) {

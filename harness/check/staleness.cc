@@ -6,6 +6,8 @@
 #include <unordered_set>
 
 #include "harness/check/key_record.h"
+#include "harness/check/slow_clock.h"
+#include "harness/check/windows.h"
 
 namespace chamber {
 namespace {
@@ -64,6 +66,18 @@ std::uint64_t count_that_could_be(Duration age, const KeyRecord& record) {
                                                   [&](const Operation* read) { return read->start - first > age; }));
 }
 
+// The clock almost stops during faults, so that operations keep their order.
+History without_time_of_faults(History history) {
+  constexpr double kSpeed = 1e-3;
+  std::vector<SlowStretch> stretches;
+  for (const Window& fault : fault_windows(history)) {
+    if (stretches.empty() || fault.from > stretches.back().to) stretches.push_back({fault.from, fault.to, kSpeed});
+    stretches.back().to = std::max(stretches.back().to, fault.to);
+  }
+  SlowClock(std::move(stretches)).apply(history);
+  return history;
+}
+
 }  // namespace
 
 std::vector<StaleRead> find_stale_reads(const History& history, const std::string& workload) {
@@ -81,6 +95,13 @@ std::vector<StaleRead> find_stale_reads(const History& history, const std::strin
 }
 
 CheckResult check_staleness(const History& history, const StalenessOptions& options) {
+  if (!options.counts_faults) {
+    StalenessOptions plain = options;
+    plain.counts_faults = true;
+    CheckResult result = check_staleness(without_time_of_faults(history), plain);
+    result.summary += "; times are without those of faults";
+    return result;
+  }
   CheckResult result;
   result.check = fmt::format("staleness {}", options.workload);
   const Duration allowed = options.at_most.value_or(Duration::zero());

@@ -20,6 +20,7 @@ struct StalenessOptions {
   std::optional<Duration> at_most = {};  // of every read; none: report only
   std::string source = "scenario";       // where at_most comes from
   std::uint64_t least_operations = 1;    // fewer reads that could be older than at_most: inconclusive
+  bool counts_faults = true;             // false: data does not age while a fault is on
 };
 
 struct StaleRead {

@@ -39,10 +39,15 @@ std::uint32_t reserve_for(double rate, std::uint32_t workers_most) {
   return std::min(std::clamp(wanted, kReserveLeast, kReserveMost), std::max(1U, workers_most / 2));
 }
 
-// Between the operations of the last step; none when it has none.
+// Between the operations of the tail: those of the slowest step, so that a load that rose beyond the system's capacity
+// lets it recover. None when the last step has no operations.
 std::optional<Duration> gap_of(const std::vector<RateStep>& steps) {
   if (steps.empty() || steps.back().per_second <= 0) return std::nullopt;
-  return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / steps.back().per_second));
+  double slowest = steps.back().per_second;
+  for (const RateStep& step : steps) {
+    if (step.per_second > 0) slowest = std::min(slowest, step.per_second);
+  }
+  return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / slowest));
 }
 
 void advance(std::atomic<Instant>& latest, Instant to) {
@@ -127,6 +132,7 @@ class OpenLoop::Engine {
   std::atomic<Instant> stopped_at_ = Instant::max();
   std::atomic<Instant> last_end_ = Instant{};
   std::atomic<Instant> last_failure_ = Instant{};
+  std::atomic<std::uint32_t> failing_kinds_ = 0;  // a bit for each Function whose latest operation was not served
 
   std::atomic<std::uint32_t> waiting_ = 0;  // hold a ticket whose time has not come
   std::atomic<std::uint32_t> coming_ = 0;   // were started or unparked and have no ticket yet
@@ -326,9 +332,8 @@ std::optional<Schedule::Ticket> OpenLoop::Engine::tail_ticket() {
   const std::lock_guard lock(mutex_);
   const Duration since_begin = now() - begin_.load();
   const Duration at = std::max(tail_at_, since_begin);
-  if (begin_.load() + at - last_failure_.load() >= calm || at >= schedule_.length() + options_.tail_most) {
-    return std::nullopt;
-  }
+  const bool restored = begin_.load() + at - last_failure_.load() >= calm && failing_kinds_.load() == 0;
+  if (restored || at >= schedule_.length() + options_.tail_most) return std::nullopt;
   tail_at_ = at + *tail_gap_;
   return Schedule::Ticket{kFirstOfTail + tail_taken_++, at};
 }
@@ -347,15 +352,22 @@ void OpenLoop::Engine::perform(std::uint32_t number, const Schedule::Ticket& tic
   const Instant intended = begin_.load() + ticket.at;
   Random random(seed_ + ticket.number);
   in_flight_.fetch_add(1, std::memory_order_relaxed);
+  const Invocation invocation = client.next(random);
   const Session::Performed performed =
-      session.perform(client, client.next(random), Deadline::in(options_.operation_timeout), intended);
+      session.perform(client, invocation, Deadline::in(options_.operation_timeout), intended);
   in_flight_.fetch_sub(1, std::memory_order_relaxed);
   const auto outcome = static_cast<std::size_t>(performed.reply.outcome);
   outcomes_[outcome].fetch_add(1, std::memory_order_relaxed);
   latency_[outcome].add(performed.end - intended, number);
   lateness_.add(performed.start - intended, number);
   advance(last_end_, performed.end);
-  if (!is_served(performed.reply.outcome, performed.reply.error)) advance(last_failure_, performed.end);
+  const std::uint32_t kind = 1U << static_cast<std::uint32_t>(invocation.function);
+  if (!is_served(performed.reply.outcome, performed.reply.error)) {
+    advance(last_failure_, performed.end);
+    failing_kinds_.fetch_or(kind);
+  } else if ((failing_kinds_.load(std::memory_order_relaxed) & kind) != 0) {
+    failing_kinds_.fetch_and(~kind);
+  }
 }
 
 void OpenLoop::Engine::give_up(const Schedule::Ticket& ticket, Client& client, Session& session) {

@@ -89,6 +89,18 @@ TEST_F(OpenLoopTest, GoesOnUntilServiceIsBack) {
   EXPECT_EQ(intended.size(), summary.counts.performed()) << "one after the other, at the rate";
 }
 
+TEST_F(OpenLoopTest, GoesOnAtTheSlowestRateWhileOneKindHasNotBeenServedAgain) {
+  ScriptedWorkload workload([](const Invocation& invocation, Deadline) -> Reply {
+    return {.outcome = invocation.function == Function::kWrite ? Outcome::kUnknown : Outcome::kOk};
+  });
+  LoadOptions options = at_rate(100, milliseconds(100));
+  options.steps.push_back({1000, milliseconds(100)});
+  options.tail_most = milliseconds(500);
+  const std::uint64_t performed = run(workload, options).counts.performed();
+  EXPECT_GT(performed, 110U);
+  EXPECT_LE(performed, 160U);
+}
+
 TEST_F(OpenLoopTest, GoesOnNoLongerThanItMay) {
   ScriptedWorkload workload([](const Invocation&, Deadline) -> Reply { return {.outcome = Outcome::kUnknown}; });
   LoadOptions options = at_rate(100, milliseconds(200));

@@ -1,0 +1,21 @@
+// Whether every kind of operation is served again after the last fault. Every run has this check. It sets no time
+// limit: the load continues while a kind of operation still fails (tail_most in harness/load/open_loop.h), and the
+// check looks at its end.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "harness/check/verdict.h"
+#include "harness/history/history.h"
+
+namespace chamber {
+
+inline constexpr std::string_view kServiceRestored = "service restored";
+
+// fail: a kind of operation still fails at the end of the load, 5 s or more after the last fault was removed; or it was
+// tried 20 times and never succeeded, also where each answer was a conflict; or a key got no answer to any final read.
+// inconclusive: a kind still fails, but the load ended too soon after the fault; or there are no operations.
+[[nodiscard]] CheckResult check_service_restored(const History& history, const std::string& workload);
+
+}  // namespace chamber
