@@ -119,7 +119,7 @@ TEST(FaultsProved, EachNeedsItsOwnProof) {
 
 TEST(RolesChanged, OnlyAMoveAfterAFaultCounts) {
   HistoryBuilder builder;
-  const auto judge = [&] { return check_roles_changed(builder.history(), "vault.leader").judgement; };
+  const auto judge = [&] { return check_roles_changed(builder.history(), {"vault.leader"}).judgement; };
   builder.event(1, EventKind::kRoleChange, "vault.leader", "vault-0");
   EXPECT_EQ(judge(), Judgement::kInconclusive) << "no fault";
   builder.event(10, EventKind::kFaultStart, "kill vault-0");
@@ -137,12 +137,12 @@ TEST(RolesChanged, AMoveBeforeTheFaultDoesNotCount) {
   builder.event(1, EventKind::kRoleChange, "vault.leader", "vault-0");
   builder.event(5, EventKind::kRoleChange, "vault.leader", "vault-1");
   builder.event(10, EventKind::kFaultStart, "kill vault-2");
-  EXPECT_EQ(check_roles_changed(builder.history(), "vault.leader").judgement, Judgement::kInconclusive);
+  EXPECT_EQ(check_roles_changed(builder.history(), {"vault.leader"}).judgement, Judgement::kInconclusive);
 }
 
 TEST(RolesChanged, WhoIsSeenWithItAfterTheFaultBeganAndLosesItCounts) {
   HistoryBuilder builder;
-  const auto judge = [&] { return check_roles_changed(builder.history(), "vault.leader").judgement; };
+  const auto judge = [&] { return check_roles_changed(builder.history(), {"vault.leader"}).judgement; };
   builder.event(1, EventKind::kRoleChange, "vault.leader", "vault-0");
   builder.event(9, EventKind::kRoleChange, "vault.leader", "");
   builder.event(10, EventKind::kFaultStart, "partition vault-0");
@@ -158,7 +158,32 @@ TEST(RolesChanged, WhoeverHasItWhenNobodyHadItBeforeDoesNotCount) {
   HistoryBuilder builder;
   builder.event(10, EventKind::kFaultStart, "partition vault-0");
   builder.event(14, EventKind::kRoleChange, "vault.leader", "vault-1");
-  EXPECT_EQ(check_roles_changed(builder.history(), "vault.leader").judgement, Judgement::kInconclusive);
+  EXPECT_EQ(check_roles_changed(builder.history(), {"vault.leader"}).judgement, Judgement::kInconclusive);
+}
+
+TEST(RolesChanged, FailsWhenAProvenFaultCausesNoFailoverInTime) {
+  HistoryBuilder builder;
+  const auto judge = [&](const RolesChangedOptions& options) {
+    return check_roles_changed(builder.history(), options);
+  };
+  builder.event(1, EventKind::kRoleChange, "role", "a");
+  builder.event(500, EventKind::kFaultStart, "restart other");  // done in a moment, and not the cause
+  builder.event(1000, EventKind::kFaultStart, "pause a");
+  builder.event(1010, EventKind::kFaultProved, "pause a");
+  builder.event(9000, EventKind::kFaultUndo, "pause a");
+  builder.event(9010, EventKind::kFaultEnd, "pause a");
+  EXPECT_EQ(judge({"role"}).judgement, Judgement::kFail);
+  builder.event(9500, EventKind::kRoleChange, "role", "b");
+  EXPECT_EQ(judge({"role"}).judgement, Judgement::kFail);
+  EXPECT_THAT(judge({"role"}).summary, HasSubstr("only after the fault ended"));
+  EXPECT_EQ(judge({.role = "role", .within = std::chrono::seconds(9), .before_fault_ends = false}).judgement,
+            Judgement::kPass);
+  const CheckResult late = judge({"role", std::chrono::seconds(8)});
+  EXPECT_EQ(late.judgement, Judgement::kFail);
+  ASSERT_TRUE(late.budget);
+  EXPECT_DOUBLE_EQ(late.budget->observed, 8.5);
+  EXPECT_THAT(judge({.role = "role", .within = std::chrono::seconds(9), .times = 2}).summary,
+              HasSubstr("moved 1 of 2 times"));
 }
 
 TEST(EnoughOperations, CountsWhatWasOk) {

@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <ranges>
+#include <set>
 #include <sstream>
 #include <string_view>
 
@@ -27,6 +30,54 @@ const Event* next_holder(const History& history, std::string_view role, Instant 
            event.detail != other_than;
   });
   return seen == history.events.end() ? nullptr : &*seen;
+}
+
+// Null when the fault has no such event.
+const Event* event_of(const History& history, const Window& fault, EventKind kind) {
+  const auto found = std::ranges::find_if(history.events, [&](const Event& event) {
+    return event.kind == kind && event.subject == fault.what && fault.overlaps(event.at, event.at);
+  });
+  return found == history.events.end() ? nullptr : &*found;
+}
+
+// A fault that is done in a moment, such as a crash, is undone right after its proof and sets no deadline.
+Instant failover_deadline(const History& history, const Window& fault, const RolesChangedOptions& options) {
+  const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
+  const Event* const undo = event_of(history, fault, EventKind::kFaultUndo);
+  const bool lasts = proof != nullptr && undo != nullptr && undo->at - proof->at >= std::chrono::seconds(1);
+  return std::min(options.within ? fault.from + *options.within : kNever,
+                  lasts && options.before_fault_ends ? fault.to : kNever);
+}
+
+// A fault, and the first change of the role after its start.
+struct Failover {
+  const Window* fault = nullptr;
+  std::string_view before;
+  const Event* change = nullptr;
+
+  // The subject of a fault ends with the nodes that it hits: "kill vault-0, vault-1".
+  [[nodiscard]] bool hits_holder() const {
+    return !before.empty() && (fault->what.ends_with(fmt::format(" {}", before)) ||
+                               fault->what.find(fmt::format(" {},", before)) != std::string::npos ||
+                               fault->what.find(fmt::format(" {} ", before)) != std::string::npos);
+  }
+};
+
+// Where one of the faults before a change hit the role's holder, the others did not cause it and give it no more time.
+std::vector<Failover> failovers_of(const History& history, const std::vector<Window>& faults, const std::string& role) {
+  std::vector<Failover> failovers;
+  std::set<const Event*> caused;
+  for (const Window& fault : faults) {
+    std::string_view before = holder(history, role, fault.from);
+    if (before.empty()) {
+      const Event* const first = next_holder(history, role, fault.from, "");
+      if (first != nullptr) before = first->detail;
+    }
+    failovers.push_back({&fault, before, next_holder(history, role, fault.from, before)});
+    if (failovers.back().hits_holder()) caused.insert(failovers.back().change);
+  }
+  std::erase_if(failovers, [&](const Failover& one) { return !one.hits_holder() && caused.contains(one.change); });
+  return failovers;
 }
 
 }  // namespace
@@ -78,7 +129,8 @@ CheckResult check_nodes_recovered(const History& history) {
   return result;
 }
 
-CheckResult check_roles_changed(const History& history, const std::string& role) {
+CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options) {
+  const std::string& role = options.role;
   CheckResult result;
   result.check = fmt::format("roles_changed {}", role);
   const std::vector<Window> faults = fault_windows(history);
@@ -86,29 +138,43 @@ CheckResult check_roles_changed(const History& history, const std::string& role)
     result.summary = "no fault started";
     return result;
   }
-  for (const Window& fault : faults) {
-    std::string_view before = holder(history, role, fault.from);
-    // One that is seen with it after the fault began and then loses it to another has lost it since.
+  bool can_tell = true;
+  std::set<const Event*> in_time;
+  std::map<const Event*, Duration> took;  // since the last fault before it
+  for (const auto& [cause, before, change] : failovers_of(history, faults, role)) {
+    const Window& fault = *cause;
+    const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));
+    can_tell = can_tell && !before.empty() && event_of(history, fault, EventKind::kFaultProved) != nullptr;
     if (before.empty()) {
-      const Event* const first = next_holder(history, role, fault.from, "");
-      if (first != nullptr) before = first->detail;
-    }
-    const Event* const change = next_holder(history, role, fault.from, before);
-    if (before.empty()) {
-      result.evidence.push_back(
-          fmt::format("{} at {}: nobody was seen as {}", fault.what, history.when(fault.from), role));
+      result.evidence.push_back(fmt::format("{}: nobody was seen as {}", which, role));
     } else if (change == nullptr) {
-      result.evidence.push_back(
-          fmt::format("{} at {}: {} stayed {}", fault.what, history.when(fault.from), before, role));
+      result.evidence.push_back(fmt::format("{}: {} stayed {}", which, before, role));
     } else {
-      result.judgement = Judgement::kPass;
-      result.evidence.push_back(fmt::format("{} at {}: {} was {}, then {} from {}", fault.what,
-                                            history.when(fault.from), before, role, change->detail,
-                                            history.when(change->at)));
+      const bool late = change->at > failover_deadline(history, fault, options);
+      if (!late) in_time.insert(change);
+      took[change] = change->at - fault.from;
+      result.evidence.push_back(fmt::format("{}: {} was {}, then {} from {}{}", which, before, role, change->detail,
+                                            history.when(change->at), late ? ", too late" : ""));
     }
   }
-  result.summary = result.judgement == Judgement::kPass ? fmt::format("{} moved", role)
-                                                        : fmt::format("{} was not seen to move", role);
+  if (in_time.size() >= options.times) {
+    result.judgement = Judgement::kPass;
+    result.summary = fmt::format("{} moved", role);
+    std::erase_if(took, [&](const auto& failover) { return !in_time.contains(failover.first); });
+  } else if (took.empty()) {
+    result.summary = fmt::format("{} was not seen to move", role);
+  } else if (took.size() < options.times) {
+    result.summary = fmt::format("{} moved {} of {} times", role, took.size(), options.times);
+  } else {
+    const bool too_slow = options.within && std::ranges::max(took | std::views::values) > *options.within;
+    result.summary = fmt::format("{} moved too late: {}", role,
+                                 too_slow ? "not within " + human(*options.within) : "only after the fault ended");
+  }
+  if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
+  if (options.within && took.size() >= options.times) {
+    const Duration slowest = std::ranges::max(took | std::views::values);
+    result.budget = Budget{result.check, seconds(*options.within), seconds(slowest), "s", options.source, true};
+  }
   return result;
 }
 

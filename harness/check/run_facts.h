@@ -1,9 +1,10 @@
 // Whether a run was one from which something can be learnt: its faults bit, its roles moved, its load ran, its history
-// is whole. What is amiss makes a run inconclusive; only check_roles_kept(), check_upheld() and check_nodes_recovered()
-// can fail.
+// is whole. What is amiss makes a run inconclusive; only the checks of roles, check_upheld() and
+// check_nodes_recovered() can fail.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -22,9 +23,18 @@ inline constexpr std::string_view kNotRecovered = "not recovered: ";
 // Every node that a fault stopped did its work again after it was started: this one can fail.
 [[nodiscard]] CheckResult check_nodes_recovered(const History& history);
 
-// After some fault started, `role` ("vault.leader") was held by another node than before it; where nobody was seen with
-// it as the fault started, by another than the first that was after that.
-[[nodiscard]] CheckResult check_roles_changed(const History& history, const std::string& role);
+struct RolesChangedOptions {
+  std::string role;                     // "vault.leader"
+  std::optional<Duration> within = {};  // from the start of the fault
+  std::string source = "scenario";      // where `within` comes from
+  bool before_fault_ends = true;        // a fault that lasts is a deadline, too
+  std::uint64_t times = 1;              // how many failovers there must be
+};
+
+// A failover is another node taking the role after a fault started, and before the deadlines in the options. If nobody
+// had the role when the fault started, the first holder after that is the one to replace. inconclusive: a fault was not
+// proven, or nobody was seen with the role.
+[[nodiscard]] CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options);
 
 // Every promise that faults and actions of this kind ("vault.rekey") looked at was held; one that was seen broken
 // fails, none at all is inconclusive.

@@ -16,7 +16,6 @@ namespace {
 
 constexpr std::int64_t kSteps = 60;  // of a history
 constexpr std::int64_t kStep = 100;  // ms
-constexpr std::int64_t kAftermathSteps = 5;
 
 template <typename Round>
 void for_all_seeds(const Round& round) {
@@ -66,27 +65,20 @@ struct StarvedRun {
     for (std::int64_t i = 0; at_ms((i + 1) * kStep) <= at; ++i) counted += is_starved(i) ? 0 : 1;
     return at_ms(counted * kStep);
   }
-  // A starved step, or one of the few after it.
-  [[nodiscard]] bool is_hurt(std::int64_t i) const {
-    for (std::int64_t before = 0; before <= kAftermathSteps; ++before) {
-      if (is_starved(i - before)) return true;
-    }
-    return false;
-  }
-  // Of the steps from where the operation begins to where it ends, at the latest with the history, one in four is hurt.
+  // Of the steps from where the operation begins to where it ends, at the latest with the history, half are starved.
   // One that takes no time at all lies between two.
   [[nodiscard]] bool explains(const Operation& operation) const {
     std::int64_t all = 0;
     std::int64_t hurt = 0;
     for (std::int64_t i = 0; i < kSteps; ++i) {
       if (at_ms(i * kStep) == operation.intended && operation.end == operation.intended) {
-        return is_hurt(i) || is_hurt(i - 1);
+        return is_starved(i) || is_starved(i - 1);
       }
       if (at_ms(i * kStep) < operation.intended || at_ms(i * kStep) >= operation.end) continue;
       ++all;
-      if (is_hurt(i)) ++hurt;
+      if (is_starved(i)) ++hurt;
     }
-    return hurt > 0 && 4 * hurt >= all;
+    return hurt > 0 && 2 * hurt >= all;
   }
 
   HistoryBuilder builder;
@@ -198,12 +190,15 @@ TEST(RunFactsTwin, AgreesOnRoles) {
       return seen.size() > 1;
     };
     bool changed = false;
+    bool can_tell = !run.starts.empty() && run.proved == run.starts.size();
     for (const std::int64_t fault : run.starts) {
+      can_tell = can_tell && std::any_of(run.holder.begin() + fault, run.holder.end(),
+                                         [](const std::string& node) { return !node.empty(); });
       const std::optional<bool> moved = moved_after(fault);
       changed = changed || (moved ? *moved : moved_between(fault));
     }
-    EXPECT_EQ(check_roles_changed(run.builder.history(), "role").judgement,
-              changed ? Judgement::kPass : Judgement::kInconclusive);
+    EXPECT_EQ(check_roles_changed(run.builder.history(), {"role"}).judgement,
+              changed ? Judgement::kPass : (can_tell ? Judgement::kFail : Judgement::kInconclusive));
     Judgement kept = Judgement::kInconclusive;
     const std::optional<bool> first = run.starts.empty() ? std::nullopt : moved_after(run.starts.front());
     if (first) kept = *first ? Judgement::kFail : Judgement::kPass;

@@ -1,16 +1,13 @@
-// `chamber list`, `describe`, `check`, `report`, `servers`, `servers get`.
+// `chamber list`, `describe`, `report`, `servers`, `servers get`.
 #include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <cstdio>
-#include <fstream>
 #include <nlohmann/json.hpp>
-#include <sstream>
 
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/servers/table.h"
 #include "harness/cli/commands.h"
-#include "harness/history/reader.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
@@ -24,7 +21,6 @@
 #include "scenarios/language/name_remark.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
-#include "scenarios/runner/checks_of.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -32,14 +28,6 @@ namespace {
 
 namespace fs = std::filesystem;
 using nlohmann::json;
-
-Result<std::string> read_text(const fs::path& path) {
-  std::ifstream file(path);
-  if (!file) return fail(ErrorKind::kInput, "{} can't be read", path.string());
-  std::ostringstream text;
-  text << file.rdbuf();
-  return text.str();
-}
 
 Result<int> list_markdown(const language::Catalogue& catalogue) {
   const language::Vocabulary vocabulary = language::standard_vocabulary();
@@ -141,40 +129,6 @@ Result<int> describe(const DescribeOptions& options) {
     std::fputs(fmt::format("{:44} {:28} {}\n", setting.path, setting.value, setting.source.text()).c_str(), stdout);
   }
   return 0;
-}
-
-// Budgets by name came from the live cell; they are in the verdict that the run left.
-Result<NamedBudgets> budgets_of(const fs::path& folder) {
-  NamedBudgets budgets;
-  const json saved = json::parse(CHAMBER_TRY(read_text(folder / kVerdictFile)), nullptr, false);
-  const Verdict verdict = CHAMBER_TRY(verdict_from_json(saved));
-  for (const CheckResult& result : verdict.results) {
-    if (!result.budget) continue;
-    const auto colon = result.budget->source.find(": ");
-    if (colon == std::string::npos) continue;
-    budgets[result.budget->source.substr(0, colon)] = {result.budget->limit, result.budget->unit,
-                                                       result.budget->source.substr(colon + 2)};
-  }
-  return budgets;
-}
-
-Result<int> check(const CommonOptions& options, const fs::path& folder) {
-  const std::string text = CHAMBER_TRY(read_text(folder / "plan.json"));
-  const auto plan = CHAMBER_TRY(language::plan_from_json(text, (folder / "plan.json").string()));
-  const auto checks = CHAMBER_TRY(checks_of(plan, CHAMBER_TRY(budgets_of(folder)), {}));
-  const History history = CHAMBER_TRY(load_history(folder / kHistoryFile));
-  Report report = CHAMBER_TRY(load_report(folder));
-  Verdict again = run_checks(history, checks);
-  for (CheckResult& result : report.verdict.results) {
-    if (result.check == kNoSecretLeaked) again.results.push_back(std::move(result));
-  }
-  report.verdict = Verdict::of(std::move(again.results));
-  if (options.json) {
-    std::puts(to_json(report.verdict).dump(2).c_str());
-  } else {
-    std::fputs(verdict_table(report, {.colour = isatty(STDOUT_FILENO) != 0}).c_str(), stdout);
-  }
-  return exit_code(conclude(report).judgement);
 }
 
 Result<int> report(const CommonOptions& options, const fs::path& folder) {
@@ -281,15 +235,6 @@ int list_command(const CommonOptions& options, const std::string& kind, bool mar
 
 int describe_command(const DescribeOptions& options) {
   return finish(describe(options));
-}
-
-int check_command(const CommonOptions& options, const fs::path& run_folder) {
-  // Not a run of ours: a folder of Jepsen's store has a history by itself.
-  std::error_code error;
-  if (!fs::exists(run_folder / "plan.json", error)) {
-    return judge_command({.common = options, .path = run_folder, .judge = {}, .html = {}});
-  }
-  return finish(check(options, run_folder));
 }
 
 int report_command(const CommonOptions& options, const fs::path& run_folder) {

@@ -70,16 +70,20 @@ int reap_command(const CommonOptions& options);
 
 struct SelftestCommandOptions {
   CommonOptions common;
-  std::vector<std::string> only;  // names; all when empty
-  bool list = false;              // only say which there are
-  bool breakages = false;         // only say what can be broken at all
-  bool quick = false;             // the short form
-  int healthy = 1;                // runs of each healthy twin
-  int jobs = 2;                   // cells side by side
-  std::filesystem::path out;      // what is kept; empty: a new folder below the runs
+  std::vector<std::string> only;       // names; all when empty
+  bool list = false;                   // only say which there are
+  bool breakages = false;              // only say what can be broken at all
+  bool quick = false;                  // the short form
+  int healthy = 1;                     // runs of each healthy twin
+  int jobs = 2;                        // cells side by side
+  std::filesystem::path out;           // what is kept; empty: a new folder below the runs
+  bool mutants = false;                // mutation testing instead; `only` then names scenarios
+  std::vector<std::string> overrides;  // of these scenarios
 };
 // 0: all caught and no alarm. 1: one was missed, or a healthy twin raised an alarm. 3: one could not be run.
 int selftest_command(const SelftestCommandOptions& options);
+// 0: every mutant was killed. 1: one survived. 4: a scenario could not be tested.
+int mutants_command(const SelftestCommandOptions& options);
 
 // Prints the objects, without the values of secrets.
 int render_command(const std::string& on, const std::string& stack);
@@ -107,13 +111,15 @@ struct InitOptions {
 };
 // Begins a team's own folder, .chamber, in the current one.
 int init_command(const InitOptions& options);
-int check_command(const CommonOptions& options, const std::filesystem::path& run_folder);
-// A history by itself: a file in any of its formats, or a run's folder.
+// `chamber check`. A run's folder is judged by its plan, unless `by_model`; any other history by a model.
 struct JudgeCommandOptions {
   CommonOptions common;
   std::filesystem::path path;
   JudgeOptions judge;
   std::filesystem::path html;  // also as a page; empty: not
+  bool by_model = false;       // --model, --level, --workload or --total was given
+  bool has_time_limit = false;
+  bool has_memory_limit = false;
 };
 int judge_command(const JudgeCommandOptions& options);
 struct ExportCommandOptions {

@@ -1,4 +1,4 @@
-// `chamber check FILE --model`, `chamber export`: histories without the run that they came from.
+// `chamber check` and `chamber export`: recorded histories, without a cell.
 #include <unistd.h>
 
 #include <cstdio>
@@ -9,12 +9,16 @@
 #include "harness/check/judge.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/model_guess.h"
+#include "harness/document/parse.h"
 #include "harness/history/edn.h"
 #include "harness/history/jsonl.h"
 #include "harness/history/load_any.h"
 #include "harness/history/reader.h"
+#include "harness/session/run_artifacts.h"
 #include "reports/render.h"
 #include "reports/report.h"
+#include "scenarios/runner/checks_of.h"
+#include "scenarios/runner/saved_budgets.h"
 
 namespace chamber {
 namespace {
@@ -65,6 +69,27 @@ Result<int> judge(const JudgeCommandOptions& options) {
   return exit_code(verdict.overall);
 }
 
+Result<int> judge_run(const JudgeCommandOptions& options) {
+  const fs::path plan_file = options.path / "plan.json";
+  auto plan = CHAMBER_TRY(language::plan_from_json(CHAMBER_TRY(document::read_text(plan_file)), plan_file.string()));
+  if (options.has_time_limit) plan.timeouts.check.value = options.judge.limits.time;
+  if (options.has_memory_limit) std::fputs("warning: --memory-limit applies only with --model\n", stderr);
+  Report report = CHAMBER_TRY(load_report(options.path));
+  const auto checks = CHAMBER_TRY(checks_of(plan, CHAMBER_TRY(load_budgets(options.path, report.verdict)), {}));
+  Verdict again = run_checks(CHAMBER_TRY(load_history(options.path / kHistoryFile)), checks);
+  for (CheckResult& result : report.verdict.results) {
+    if (result.check == kNoSecretLeaked) again.results.push_back(std::move(result));
+  }
+  report.verdict = Verdict::of(std::move(again.results));
+  if (!options.html.empty()) CHAMBER_CHECK(write_verdict_html(report.verdict, options.path.string(), options.html));
+  if (options.common.json) {
+    std::puts(to_json(report.verdict).dump(2).c_str());
+  } else {
+    std::fputs(verdict_table(report, {.colour = isatty(STDOUT_FILENO) != 0}).c_str(), stdout);
+  }
+  return exit_code(conclude(report).judgement);
+}
+
 Result<int> export_as(const ExportCommandOptions& options) {
   const History history = CHAMBER_TRY(load_any(history_file(options.path))).history;
   if (options.format == "binary") {
@@ -91,7 +116,9 @@ Result<int> export_as(const ExportCommandOptions& options) {
 }  // namespace
 
 int judge_command(const JudgeCommandOptions& options) {
-  const Result<int> code = judge(options);
+  std::error_code error;
+  const bool is_run = !options.by_model && fs::exists(options.path / "plan.json", error);
+  const Result<int> code = is_run ? judge_run(options) : judge(options);
   return code ? *code : report_error(code.error());
 }
 

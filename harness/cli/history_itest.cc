@@ -109,5 +109,22 @@ TEST_F(HistoryFileTest, ALimitMakesItInconclusive) {
   EXPECT_THAT(ended.out, HasSubstr("the memory limit"));
 }
 
+TEST_F(HistoryFileTest, OptionsApplyToADirectoryAsToItsFile) {
+  fs::create_directories(root_ / "store");
+  // The second transaction begins after the first has ended, and does not see it.
+  write("store/history.edn", R"({:process 0 :type :invoke :f :txn :value [[:append :x 1]]}
+{:process 0 :type :ok :f :txn :value [[:append :x 1]]}
+{:process 1 :type :invoke :f :txn :value [[:r :x nil]]}
+{:process 1 :type :ok :f :txn :value [[:r :x []]]}
+{:process 1 :type :invoke :f :txn :value [[:r :x nil]]}
+{:process 1 :type :ok :f :txn :value [[:r :x [1]]]}
+)");
+  EXPECT_EQ(chamber({"check", root_ / "store"}).code, 0);
+  const Ended strict =
+      chamber({"check", root_ / "store", "--level", "strict_serializable", "--html", root_ / "a.html"});
+  EXPECT_EQ(strict.code, 1) << strict.out << strict.err;
+  EXPECT_TRUE(fs::exists(root_ / "a.html"));
+}
+
 }  // namespace
 }  // namespace chamber::test

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -53,6 +54,8 @@ class Extension {
       std::erase_if(other->entries, [](const Entry& entry) {
         return entry.key == "name" || entry.key == "about" || entry.key == "fails_when" || entry.key == kExtends;
       });
+      drop_checks_of_replaced_loads(root, *other);
+      drop_limits_of_replaced_faults(root, *other);
       put_under(root, *std::move(other));
     }
     under_way_.pop_back();
@@ -92,6 +95,42 @@ class Extension {
                                             is_itself ? "the file extends itself: " : "",
                                             is_itself && tried.empty() ? "other " : "", missing));
     return std::nullopt;
+  }
+
+  static std::set<std::string> load_names(const Node& scenario) {
+    std::set<std::string> names;
+    const Node* const load = scenario.find("load");
+    if (load == nullptr) return names;
+    for (const Node& entry : load->items) {
+      const Node* const name = entry.find("as") != nullptr ? entry.find("as") : entry.find("workload");
+      if (name != nullptr) names.insert(name->text);
+    }
+    return names;
+  }
+
+  // A file that has loads of its own does not inherit the checks of loads that it no longer has. So the extended file
+  // can get a check for one more of its loads without breaking such a file.
+  static void drop_checks_of_replaced_loads(const Node& upper, Node& lower) {
+    Node* const checks = lower.find("checks");
+    if (upper.find("load") == nullptr || checks == nullptr) return;
+    std::set<std::string> gone = load_names(lower);
+    for (const std::string& name : load_names(upper)) gone.erase(name);
+    std::vector<Node> kept = checks->items;
+    std::erase_if(kept, [&](const Node& check) {
+      return std::ranges::any_of(check.entries, [&](const Entry& entry) { return gone.contains(entry.value.text); });
+    });
+    // Where none would be left, validation names the loads that are missing.
+    if (!kept.empty()) checks->items = std::move(kept);
+  }
+
+  // `total`, `times` and `before` describe one list of faults, and mean nothing for another.
+  static void drop_limits_of_replaced_faults(const Node& upper, Node& lower) {
+    Node* const checks = lower.find("checks");
+    if (upper.find("faults") == nullptr || checks == nullptr) return;
+    std::erase_if(checks->items, [](const Node& check) { return check.find("before") != nullptr; });
+    for (Node& check : checks->items) {
+      std::erase_if(check.entries, [](const Entry& entry) { return entry.key == "total" || entry.key == "times"; });
+    }
   }
 
   static void put_under(Node& upper, Node lower) {

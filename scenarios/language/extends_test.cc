@@ -103,5 +103,27 @@ TEST_F(ExtendsTest, SaysWhatIsWrong) {
   EXPECT_NE(complaint("extends: parts/base\n").find("base.yaml:1:1: expected keys of a scenario"), std::string::npos);
 }
 
+TEST_F(ExtendsTest, DoesNotInheritTheChecksOfALoadThatItReplaces) {
+  write("failover/two.yaml",
+        "about: Two loads.\nextends: parts/base\n"
+        "load: [{workload: vault.register, rate: 5/s}, {workload: identity.token, rate: 5/s}]\n"
+        "checks: [{linearizable: vault.register}, {outage: identity.token, at_most: 1s}]\n");
+  const auto made = plan("extends: failover/two\nload: [{workload: vault.register, rate: 9/s}]\n");
+  ASSERT_TRUE(made) << made.error().message();
+  ASSERT_EQ(made->checks.size(), 1U);
+  EXPECT_EQ(made->checks[0].kind, "linearizable");
+}
+
+TEST_F(ExtendsTest, DoesNotInheritLimitsThatDescribeTheFaultsThatItReplaces) {
+  write("failover/tight.yaml",
+        "about: Tight.\nextends: failover/other\n"
+        "checks: [{outage: vault.register, at_most: 6s, total: 6s}, {availability: vault.register, at_least: 100%, "
+        "before: kill}]\n");
+  const auto made = plan("extends: failover/tight\nfaults: [{at: 2s, do: vault.step-down}]\n");
+  ASSERT_TRUE(made) << made.error().message();
+  ASSERT_EQ(made->checks.size(), 1U);
+  EXPECT_EQ(made->checks[0].parameters.find("total"), nullptr);
+}
+
 }  // namespace
 }  // namespace chamber::language

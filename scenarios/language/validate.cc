@@ -8,6 +8,7 @@
 
 #include "fixtures/servers/version.h"
 #include "harness/cell/target_list.h"
+#include "scenarios/language/error_classes.h"
 
 namespace chamber::language {
 namespace {
@@ -79,7 +80,10 @@ class Validation {
       if (const auto versions = servers::Constraint::parse(*defect.versions); !versions) {
         mistakes_.add(defect.versions.source, versions.error().message());
       }
-      need_checks(defect.checks);
+      // A file that extends another one inherits its defects, also those of a workload that it does not run.
+      Located<std::vector<std::string>> checks = defect.checks;
+      std::erase_if(checks.value, [this](const std::string& name) { return is_check_of_a_workload(name); });
+      need_checks(checks);
     }
   }
 
@@ -106,6 +110,8 @@ class Validation {
       subject(check, spec);
       if (!spec.needs.empty()) need_component(spec.needs, spec.name, check.subject.source);
       parameters(check.parameters, spec.parameters);
+      if (check.kind == "errors") error_classes(check);
+      if (const auto* const before = check.parameters.find("before")) need_fault(to_text(**before), before->source);
       if (spec.needs_fault && scenario_.faults.empty()) {
         mistakes_.add(
             check.subject.source,
@@ -146,6 +152,12 @@ class Validation {
     return names;
   }
 
+  [[nodiscard]] bool is_check_of_a_workload(const std::string& name) const {
+    const std::size_t blank = name.find(' ');
+    const WorkloadSpec* const workload = vocabulary_.workload(name.substr(blank + 1));
+    return workload != nullptr && std::ranges::find(workload->models, name.substr(0, blank)) != workload->models.end();
+  }
+
   // Each name must stand for a check that the run has.
   void need_checks(const Located<std::vector<std::string>>& names) {
     for (const std::string& name : *names) {
@@ -153,6 +165,32 @@ class Validation {
       mistakes_.add(
           names.source,
           fmt::format("{} is not among the checks; write the kind of one, or its kind and subject", quote(name)));
+    }
+  }
+
+  void need_fault(const std::string& kind, const Source& where) {
+    if (std::ranges::any_of(scenario_.faults, [&kind](const FaultEntry& fault) { return *fault.kind == kind; })) return;
+    mistakes_.add(where, fmt::format("{} is not among the faults", quote(kind)));
+  }
+
+  // A misspelt class would never match, so that `never` could not fail.
+  void error_classes(const CheckEntry& check) {
+    const auto load = std::ranges::find(scenario_.load, *check.subject, [](const auto& one) { return *one.name(); });
+    if (load == scenario_.load.end()) return;  // reported for the subject
+    const WorkloadSpec& workload = *vocabulary_.workload(*load->workload);
+    for (const char* const parameter : {"only", "never"}) {
+      const auto* const written = check.parameters.find(parameter);
+      if (written == nullptr) continue;
+      for (const std::string& name : comma_separated(to_text(**written))) {
+        const auto has_it = [&](const WorkloadSpec& any) { return is_error_class(any, name); };
+        // Allowing a class that can't occur hides nothing.
+        const bool harmless = parameter == std::string_view("only") &&
+                              (name == "conflict" || name == "not begun" || name == "no such user" ||
+                               std::ranges::any_of(vocabulary_.workloads, has_it));
+        if (harmless || has_it(workload)) continue;
+        mistakes_.add(written->source, fmt::format("{} is not an error class of {}; use one of {}", quote(name),
+                                                   workload.name, fmt::join(workload.errors, ", ")));
+      }
     }
   }
 
@@ -256,10 +294,7 @@ class Validation {
         need_component(name, spec.name, check.subject.source);
         return;
       case Subject::kFault:
-        if (std::none_of(scenario_.faults.begin(), scenario_.faults.end(),
-                         [&name](const FaultEntry& fault) { return *fault.kind == name; })) {
-          mistakes_.add(check.subject.source, fmt::format("{} is not among the faults", quote(name)));
-        }
+        need_fault(name, check.subject.source);
         return;
       case Subject::kLoad:
         break;

@@ -69,7 +69,7 @@ struct WorkloadSpec {
   std::vector<std::string> models = {};  // the checks with needs_model that can judge it
   // The safety checks that run in every scenario with this workload, listed or not: scenarios/words/invariants.h.
   std::vector<std::string> invariants = {};
-  // The error classes of its operations. A trailing * stands for a code: "status *".
+  // The error classes of its operations. See error_classes.h.
   std::vector<std::string> errors = {};
 };
 

@@ -61,12 +61,13 @@ void say_where_from(std::vector<language::FaultEntry>& faults, std::uint64_t see
 
 Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const language::Vocabulary& vocabulary) {
   const std::string name = fmt::format("chaos-{}", to_string(request.profile));
-  language::PlanRequest asked{.file = "chaos/" + name + ".yaml",
-                              .text = fmt::format("name: {}\nabout: Faults drawn at random, within what the stack "
-                                                  "tolerates, break no promise.\nextends: {}\nwithin_tolerance: true\n",
-                                                  name, request.base),
-                              .overrides = {},
-                              .scenarios = request.scenarios};
+  language::PlanRequest asked{
+      .file = "chaos/" + name + ".yaml",
+      .text = fmt::format("name: {}\nabout: Faults drawn at random, within what the stack "
+                          "tolerates, break no promise.\nextends: {}\nwithin_tolerance: true\nfaults: []\n",
+                          name, request.base),
+      .overrides = {},
+      .scenarios = request.scenarios};
   asked.overrides = request.overrides;
   asked.overrides.push_back(fmt::format("duration={}", document::to_text(request.length)));
   asked.overrides.push_back(fmt::format("seed={}", request.seed));

@@ -1,11 +1,15 @@
 #include "scenarios/runner/checks_of.h"
 
 #include <algorithm>
+#include <set>
 #include <stdexcept>
 #include <utility>
 
+#include "harness/check/rollback.h"
 #include "harness/check/run_facts.h"
+#include "harness/check/service_restored.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/words/invariants.h"
 
 namespace chamber {
 namespace {
@@ -13,19 +17,96 @@ namespace {
 // Of the operations that the schedule has, this share must have been acknowledged for a run to tell anything.
 constexpr double kEnoughShare = 0.25;
 
+Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
+  const auto word =
+      std::ranges::find(language::check_words(), request.entry.kind,
+                        [](const language::CheckWord& known) -> const std::string& { return known.spec.name; });
+  if (word == language::check_words().end()) {
+    return fail(ErrorKind::kHarness, "there is no check '{}'", request.entry.kind);
+  }
+  return word->make(request);
+}
+
+bool has_event(const History& history, EventKind kind, std::string_view subject) {
+  return std::ranges::any_of(history.events,
+                             [&](const Event& event) { return event.kind == kind && event.subject == subject; });
+}
+
+CheckResult judge_invariant(const language::Invariant& invariant, const Check& check, const History& history) {
+  CheckResult result =
+      invariant.rollback.empty() ? check.run(history) : check_around_rollback(history, invariant.rollback, check.run);
+  if (invariant.needs_replication && has_event(history, EventKind::kNote, kAsynchronousCommits)) {
+    result.not_enforced = "this platform's PostgreSQL replicates asynchronously, which can lose acknowledged commits";
+  } else if (result.judgement == Judgement::kInconclusive && result.operations == 0) {
+    // A load of reads alone, for example. A system that served nothing fails "service restored" instead.
+    result.not_enforced = "the load has no operations that it could judge";
+  }
+  return result;
+}
+
+// The checks that every plan has without listing them, and that it can skip only with a reason.
+std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudgets& budgets,
+                                   const std::stop_token& stop) {
+  std::vector<Check> checks;
+  for (const language::Invariant& invariant : language::invariants_of(plan)) {
+    const Result<std::vector<Check>> of_invariant = make_checks({invariant.check, plan, budgets, stop});
+    if (!of_invariant) {
+      // A run of version 0.3.0 or earlier saved only the budgets of the checks that it listed.
+      checks.push_back({.name = invariant.check.kind + " " + *invariant.check.subject,
+                        .run =
+                            [why = of_invariant.error().message()](const History&) {
+                              CheckResult result;
+                              result.summary = why;
+                              return result;
+                            },
+                        .not_enforced = invariant.not_guaranteed});
+      continue;
+    }
+    for (const Check& made : *of_invariant) {
+      Check& check = checks.emplace_back(made);
+      check.run = [invariant, made](const History& history) { return judge_invariant(invariant, made, history); };
+      check.not_enforced = invariant.not_guaranteed;
+    }
+  }
+  std::set<std::string> actions;
+  for (const language::FaultEntry& fault : plan.faults) actions.insert(*fault.kind);
+  for (const language::CheckEntry& listed : plan.checks) {
+    if (listed.kind == "upheld") actions.erase(*listed.subject);
+  }
+  for (const std::string& kind : actions) {
+    checks.push_back({.name = "upheld " + kind,
+                      .run = [kind](const History& history) { return check_upheld(history, kind); },
+                      .applies =
+                          [kind](const History& history) {
+                            return has_event(history, EventKind::kHeld, kind) ||
+                                   has_event(history, EventKind::kBroken, kind);
+                          }});
+  }
+  for (const language::LoadEntry& entry : plan.load) {
+    checks.push_back(
+        {fmt::format("{} {}", kServiceRestored, *entry.name()),
+         [load = *entry.name()](const History& history) { return check_service_restored(history, load); }});
+  }
+  for (Check& check : checks) {
+    for (const language::SkippedInvariant& skipped : plan.skip_invariants) {
+      if (language::names_check(*skipped.check, check.name)) {
+        check.not_enforced = "the scenario skips it: " + *skipped.because;
+      }
+    }
+  }
+  return checks;
+}
+
 }  // namespace
 
 Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudgets& budgets,
                                      const std::stop_token& stop) {
   std::vector<Check> checks;
   for (const language::CheckEntry& entry : plan.checks) {
-    const auto word =
-        std::ranges::find(language::check_words(), entry.kind,
-                          [](const language::CheckWord& known) -> const std::string& { return known.spec.name; });
-    if (word == language::check_words().end()) return fail(ErrorKind::kHarness, "there is no check '{}'", entry.kind);
-    std::vector<Check> some = CHAMBER_TRY(word->make({entry, plan, budgets, stop}));
-    std::move(some.begin(), some.end(), std::back_inserter(checks));
+    std::vector<Check> listed = CHAMBER_TRY(make_checks({entry, plan, budgets, stop}));
+    std::ranges::move(listed, std::back_inserter(checks));
   }
+  std::ranges::move(unlisted_checks(plan, budgets, stop), std::back_inserter(checks));
   if (breaks_harness(plan, "check_throws") && !checks.empty()) {
     checks.front().run = [](const History&) -> CheckResult { throw std::runtime_error("broken on purpose"); };
   }
@@ -47,10 +128,9 @@ Noticed noticed(const language::Plan& plan, const Verdict& verdict) {
   Noticed noticed;
   if (!plan.fails_when) return noticed;
   for (const std::string& name : *plan.fails_when->checks) {
-    // A kind stands for each of its checks; a latency check has its percentile behind the subject.
     const auto any = [&](Judgement judgement) {
       return std::ranges::any_of(verdict.results, [&](const CheckResult& result) {
-        return result.judgement == judgement && (result.check == name || result.check.starts_with(name + " "));
+        return result.judgement == judgement && language::names_check(name, result.check);
       });
     };
     if (any(Judgement::kFail)) continue;

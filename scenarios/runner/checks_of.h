@@ -3,6 +3,7 @@
 
 #include <stop_token>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/words/check_word.h"
@@ -11,6 +12,11 @@ namespace chamber {
 
 using language::NamedBudgets;
 
+// The subject of a note in the history: the PostgreSQL is a team's own, has standbys, and commits without waiting for
+// one. The plan does not say that, because it has the settings of chamber's own PostgreSQL.
+inline constexpr std::string_view kAsynchronousCommits = "asynchronous commits";
+
+// The listed checks, then the invariants of the workloads, then the checks of the run itself.
 // kHarness when the plan names a budget or a check that nothing here knows.
 Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudgets& budgets,
                                      const std::stop_token& stop);

@@ -9,6 +9,7 @@
 #include "fixtures/broken/breakages.h"
 #include "fixtures/platform/acts.h"
 #include "fixtures/platform/workloads.h"
+#include "fixtures/postgres/postgres.h"
 #include "harness/base/eventually.h"
 #include "harness/history/reader.h"
 #include "harness/history/recorder.h"
@@ -25,6 +26,7 @@
 #include "scenarios/runner/disk_watch.h"
 #include "scenarios/runner/fault_schedule.h"
 #include "scenarios/runner/role_watch.h"
+#include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
 #include "scenarios/words/words.h"
 
@@ -34,8 +36,9 @@ namespace {
 constexpr Duration kPrepare = std::chrono::seconds(30);
 constexpr Duration kFinish = std::chrono::seconds(60);
 constexpr Duration kClockJump = std::chrono::seconds(5);
-// Longer than any failover takes.
-constexpr Duration kLongestTail = std::chrono::seconds(15);
+constexpr const char* kCommitsAreAsynchronous =
+    "SELECT current_setting('synchronous_standby_names') = '' "
+    "OR current_setting('synchronous_commit') IN ('off', 'local')";
 constexpr Duration kLiveEvery = std::chrono::seconds(1);
 
 double process_cpu_seconds() {
@@ -100,16 +103,27 @@ std::vector<WatchedRole> watched_roles(Platform& platform, const language::Plan&
   return roles;
 }
 
-bool outages_are_judged(const std::string& workload, const language::Plan& plan) {
-  return std::ranges::any_of(plan.checks, [&](const auto& check) {
-    return (check.kind == "outage" || check.kind == "served_again") && *check.subject == workload;
-  });
+// Whether the cell's PostgreSQL is a team's own, has standbys, and commits without waiting for one.
+Result<bool> commits_asynchronously(Platform& platform) {
+  const auto is_theirs = [](const NodeSpec& node) { return node.found && node.component == "postgres"; };
+  if (std::ranges::count_if(platform.substrate().nodes(), is_theirs) < 2) return false;
+  const Postgres& postgres = *platform.postgres();
+  const PgTarget primary = CHAMBER_TRY(postgres.through_balancer(postgres.load_account()));
+  const Deadline deadline = Deadline::in(kPrepare);
+  bool asynchronous = false;
+  CHAMBER_CHECK(eventually({"PostgreSQL's replication settings", deadline, {}}, [&]() -> Result<void> {
+    PgConnection connection = CHAMBER_TRY(PgConnection::open(primary, deadline));
+    const auto rows = CHAMBER_TRY(connection.execute(kCommitsAreAsynchronous, {}, deadline));
+    asynchronous = rows.at(0).at(0) == "t";
+    return {};
+  }));
+  return asynchronous;
 }
 
 load::LoadOptions options_of(const language::LoadEntry& entry, const language::Plan& plan) {
   load::LoadOptions options;
   options.steps = load_steps(entry, *plan.duration);
-  if (outages_are_judged(*entry.name(), plan)) options.tail_most = kLongestTail;
+  options.tail_most = kLongestTail;
   options.seed = Random(*plan.seed).fork(*entry.name()).next();
   options.operation_timeout = *entry.timeout;
   options.workers_most = static_cast<std::uint32_t>(**entry.clients);
@@ -138,6 +152,9 @@ class Run {
     // What the bring-up wrote has been on the disks for long where the system is in use.
     CHAMBER_CHECK(request_.platform.substrate().settle_disks());
     recorder_ = CHAMBER_TRY(Recorder::create(request_.history_file));
+    if (CHAMBER_TRY(commits_asynchronously(request_.platform))) {
+      recorder_->event(EventKind::kNote, kAsynchronousCommits, "a failover can lose acknowledged commits");
+    }
     CHAMBER_CHECK(hurt_under_load());
     CHAMBER_CHECK(recorder_->close());
     if (request_.stop.stop_requested()) outcome_.incomplete = "interrupted";
@@ -275,10 +292,11 @@ class Run {
   }
 
   Result<void> judge() {
-    request_.progress("check", fmt::format("{} checks", plan_.checks.size()));
     const History history = CHAMBER_TRY(load_history(request_.history_file));
     const auto budgets = CHAMBER_TRY(request_.platform.budgets());
+    CHAMBER_CHECK(save_budgets(budgets, request_.history_file.parent_path()));
     const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan_, budgets, request_.stop));
+    request_.progress("check", fmt::format("{} checks", checks.size()));
     outcome_.verdict = run_checks(history, checks);
     outcome_.services = service_outside_faults(history);
     return {};

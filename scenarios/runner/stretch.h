@@ -7,8 +7,9 @@
 
 namespace chamber {
 
-// When its faults begin, how long they last, and the whole are so many times as long; rates and time-outs stay. Each
-// time says `why` as where it comes from. Pure.
+// Multiplies the start and length of each fault, the duration, and each limit on downtime or data age that is written
+// as a duration. Named budgets already come from the slower system; rates, timeouts and latency limits stay. Each
+// changed value has `why` as its source. Pure.
 [[nodiscard]] language::Plan stretched(language::Plan plan, double times, const std::string& why);
 
 }  // namespace chamber

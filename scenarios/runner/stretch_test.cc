@@ -30,5 +30,19 @@ checks: [{linearizable: vault.register}]
   EXPECT_EQ(longer.load[0].timeout.value, std::chrono::seconds(2));
 }
 
+TEST(Stretch, LimitsThatAreWrittenAsDurationsFollow) {
+  const auto plan =
+      language::make_plan({.file = "scenarios/failover/vault-quorum-lost-and-back.yaml",
+                           .overrides = {"checks=[{outage: vault.register, at_most: 16s, total: raft.election_budget}, "
+                                         "{latency: vault.register, p99: 1s}]",
+                                         "fails_when.checks=[outage]"}},
+                          language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  const language::Plan longer = stretched(*plan, 4, "slower");
+  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("at_most")->fixed, std::chrono::seconds(64));
+  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("total")->name, "raft.election_budget");
+  EXPECT_EQ(*longer.checks[1].parameters.get<Duration>("p99"), std::chrono::seconds(1));
+}
+
 }  // namespace
 }  // namespace chamber

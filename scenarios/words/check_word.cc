@@ -1,7 +1,6 @@
 #include "scenarios/words/check_word.h"
 
-#include <sstream>
-
+#include "scenarios/language/error_classes.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -58,14 +57,7 @@ Result<Which> which_of(const CheckEntry& entry) {
 }
 
 Result<std::vector<std::string>> names_in(const CheckEntry& entry, const char* parameter) {
-  std::vector<std::string> names;
-  std::istringstream stream(CHAMBER_TRY(entry.parameters.maybe<std::string>(parameter)).value_or(""));
-  for (std::string name; std::getline(stream, name, ',');) {
-    name.erase(0, name.find_first_not_of(' '));
-    name.erase(name.find_last_not_of(' ') + 1);
-    names.push_back(name);
-  }
-  return names;
+  return comma_separated(CHAMBER_TRY(entry.parameters.maybe<std::string>(parameter)).value_or(""));
 }
 
 ParameterSpec at_most_parameter() {

@@ -1,4 +1,7 @@
 // What the faults themselves must have shown.
+#include <algorithm>
+#include <map>
+
 #include "harness/check/alerted.h"
 #include "harness/check/lost_since.h"
 #include "harness/check/run_facts.h"
@@ -15,6 +18,58 @@ auto of_subject(CheckResult (*check)(const History&, const std::string&)) {
                                  return check(history, subject);
                                }}};
   };
+}
+
+// Where no `outage` check limits the downtime, a failover may take the server's own budget, plus the time that the
+// clients wait: a node that forwards their requests can't take over before they end.
+void limit_by_budget(const CheckRequest& request, RolesChangedOptions& options) {
+  const std::map<std::string, std::string> budgets = {{"vault.leader", "raft.election_budget"},
+                                                      {"postgres.primary", "patroni.failover_budget"}};
+  const auto name = budgets.find(options.role);
+  const auto budget = name == budgets.end() ? request.budgets.end() : request.budgets.find(name->second);
+  const auto is_outage = [](const CheckEntry& check) { return check.kind == "outage"; };
+  if (budget == request.budgets.end() || std::ranges::any_of(request.plan.checks, is_outage)) return;
+  Duration timeout{};
+  for (const LoadEntry& load : request.plan.load) timeout = std::max(timeout, *load.timeout);
+  options.within = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(budget->second.value)) + timeout;
+  options.source = fmt::format("{} and the clients' timeout", budget->first);
+}
+
+Result<std::vector<Check>> roles_changed(const CheckRequest& request) {
+  const auto times = CHAMBER_TRY(request.entry.parameters.maybe<std::int64_t>("times"));
+  RolesChangedOptions options{.role = request.subject(), .times = static_cast<std::uint64_t>(times.value_or(1))};
+  if (request.entry.parameters.find("within") != nullptr) {
+    const TimeLimit limit = CHAMBER_TRY(limit_of(request, "within"));
+    options.within = limit.at_most;
+    options.before_fault_ends = false;
+    if (limit.source) options.source = *limit.source;
+  } else {
+    limit_by_budget(request, options);
+  }
+  return std::vector<Check>{
+      {request.name(), [options](const History& history) { return check_roles_changed(history, options); }, true}};
+}
+
+CheckWord roles_changed_word() {
+  const ParameterSpec within = {
+      .name = "within",
+      .type = ParameterType::kBudget,
+      .doc =
+          "The limit from the start of the fault. By default the role must move before the fault ends, and in a "
+          "scenario without an outage check within the server's failover budget plus the clients' timeout."};
+  const ParameterSpec times = {.name = "times",
+                               .type = ParameterType::kWhole,
+                               .doc = "How many failovers there must be.",
+                               .fallback = std::int64_t{1},
+                               .bounds = document::Bounds<std::int64_t>{1, 1000}};
+  return {{.name = "roles_changed",
+           .doc = "Failover: another node takes the role in time after a fault starts.",
+           .subject = Subject::kRole,
+           .parameters = {within, times},
+           .needs_fault = true,
+           .least_nodes = 2},
+          roles_changed,
+          kOfService};
 }
 
 Result<AlertedOptions> alerted_options(const CheckEntry& entry) {
@@ -86,13 +141,7 @@ CheckWord lost_since_word() {
 }  // namespace
 
 std::vector<CheckWord> fault_checks() {
-  return {{{.name = "roles_changed",
-            .doc = "At a fault's end another node has the role than at its start.",
-            .subject = Subject::kRole,
-            .needs_fault = true,
-            .least_nodes = 2},
-           of_subject(check_roles_changed),
-           kOfService},
+  return {roles_changed_word(),
           {{.name = "roles_kept",
             .doc = "The role stays with the node that has it before the first fault.",
             .subject = Subject::kRole,

@@ -6,8 +6,10 @@
 #include "harness/check/monotonic_reads.h"
 #include "harness/check/no_lost_acks.h"
 #include "harness/check/set_full.h"
+#include "harness/check/stale_reads.h"
 #include "harness/check/staleness.h"
 #include "harness/check/transactions.h"
+#include "harness/check/valid_reads.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -38,6 +40,14 @@ Checks no_lost_acks(const CheckRequest& request) {
                                 {.workload = request.subject(), .every_read = true});
 }
 
+Checks valid_reads(const CheckRequest& request) {
+  return one<std::string>(request.name(), check_valid_reads, request.subject());
+}
+
+Checks no_stale_reads(const CheckRequest& request) {
+  return one<std::string>(request.name(), check_no_stale_reads, request.subject());
+}
+
 Checks isolation(const CheckRequest& request) {
   const std::string text = CHAMBER_TRY(request.entry.parameters.get<std::string>("level"));
   const auto level = isolation_from(text);
@@ -65,12 +75,16 @@ Checks monotonic_reads(const CheckRequest& request) {
 
 Checks staleness(const CheckRequest& request) {
   StalenessOptions options{.workload = request.subject()};
+  options.counts_faults = CHAMBER_TRY(request.entry.parameters.maybe<bool>("counts_faults")).value_or(true);
   if (request.entry.parameters.find("at_most") != nullptr) {
     const TimeLimit limit = CHAMBER_TRY(limit_of(request, "at_most"));
     options.at_most = limit.at_most;
     if (limit.source) options.source = *limit.source;
   }
-  return one<StalenessOptions>(request.name(), check_staleness, std::move(options));
+  const bool has_limit = options.at_most.has_value();
+  std::vector<Check> checks = CHAMBER_TRY(one<StalenessOptions>(request.name(), check_staleness, std::move(options)));
+  if (!has_limit) checks.front().not_enforced = "it has no at_most, so it only reports";
+  return checks;
 }
 
 Checks handed_out(const CheckRequest& request) {
@@ -102,6 +116,10 @@ std::vector<CheckWord> safety_checks() {
   const ParameterSpec oldest = {.name = "at_most",
                                 .type = ParameterType::kBudget,
                                 .doc = "The most for every read: a duration, or a budget from the live configuration."};
+  const ParameterSpec counts_faults = {.name = "counts_faults",
+                                       .type = ParameterType::kFlag,
+                                       .doc = "False: the age of data leaves out the time in which a fault was on.",
+                                       .fallback = true};
   const ParameterSpec within = {.name = "within",
                                 .type = ParameterType::kDuration,
                                 .doc = "How long after its acknowledged revocation one may still be taken.",
@@ -113,6 +131,14 @@ std::vector<CheckWord> safety_checks() {
            linearizable},
           {{.name = "no_lost_acks", .doc = "Whatever was acknowledged is there at the end.", .needs_model = true},
            no_lost_acks},
+          {{.name = "valid_reads",
+            .doc = "No read returns a corrupt value, a value of another key, or list elements twice or out of order.",
+            .needs_model = true},
+           valid_reads},
+          {{.name = "no_stale_reads",
+            .doc = "Every read shows each write that was acknowledged before the read began.",
+            .needs_model = true},
+           no_stale_reads},
           {{.name = "isolation",
             .doc = "The transactions show no anomaly that the level forbids; a cycle of dependencies is the proof.",
             .parameters = {level},
@@ -128,7 +154,7 @@ std::vector<CheckWord> safety_checks() {
            monotonic_reads},
           {{.name = "staleness",
             .doc = "Since when a write that a read does not show was acknowledged.",
-            .parameters = {oldest},
+            .parameters = {oldest, counts_faults},
             .needs_model = true},
            staleness,
            kOfService},

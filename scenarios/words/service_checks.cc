@@ -1,4 +1,5 @@
 // How well it is served: while a fault lasts, after it, and how much can be carried at all.
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -27,6 +28,16 @@ Checks outage(const CheckRequest& request) {
   OutageOptions options{.workload = request.subject(), .which = CHAMBER_TRY(which_of(request.entry))};
   options.at_most = limit.at_most;
   if (limit.source) options.source = *limit.source;
+  if (request.entry.parameters.find("total") != nullptr) {
+    const TimeLimit total = CHAMBER_TRY(limit_of(request, "total"));
+    options.total = total.at_most;
+    if (total.source) options.total_source = *total.source;
+  } else {
+    // Injecting a fault and removing it can each cost one outage.
+    const auto outages = 2 * std::max<std::int64_t>(1, std::ssize(request.plan.faults));
+    options.total = limit.at_most * outages;
+    options.total_source = fmt::format("{} times at_most", outages);
+  }
   return std::vector<Check>{
       {name_of_outage(options), [options](const History& history) { return check_outage(history, options); }, true}};
 }
@@ -67,7 +78,8 @@ Checks availability(const CheckRequest& request) {
       .at_least = CHAMBER_TRY(request.entry.parameters.get<document::Percentage>("at_least")).fraction(),
       .when = CHAMBER_TRY(when_of(request.entry)),
       .which = CHAMBER_TRY(which_of(request.entry)),
-      .margin = kRecoveryMargin};
+      .margin = kRecoveryMargin,
+      .before = CHAMBER_TRY(request.entry.parameters.maybe<std::string>("before")).value_or("")};
   // Most of what is refused on a starved machine is a time-out.
   return std::vector<Check>{
       {request.name(), [options](const History& history) { return check_availability(history, options); }, true}};
@@ -168,10 +180,18 @@ std::vector<CheckWord> checks_of_clients() {
                                 .type = ParameterType::kBudget,
                                 .doc = "How long after the end of the last fault.",
                                 .required = true};
+  const ParameterSpec total = {
+      .name = "total",
+      .type = ParameterType::kBudget,
+      .doc = "The limit for all outages together. The default is twice at_most for each fault."};
+  const ParameterSpec before = {
+      .name = "before",
+      .type = ParameterType::kText,
+      .doc = "A kind of fault, such as kill. Only operations before the first such fault count."};
   return {
       {{.name = "outage",
-        .doc = "From the first failed operation to the first of a sustained run of successes.",
-        .parameters = {at_most, what}},
+        .doc = "Downtime (RTO): the longest outage of any kind of operation, and the sum of all outages.",
+        .parameters = {at_most, total, what}},
        outage,
        kOfService},
       {{.name = "latency",
@@ -184,7 +204,9 @@ std::vector<CheckWord> checks_of_clients() {
         .at_least_one_of = {"p50", "p95", "p99", "p999", "max"}},
        latency,
        kOfService},
-      {{.name = "availability", .doc = "The share of operations that succeed.", .parameters = {served, when, what}},
+      {{.name = "availability",
+        .doc = "The share of operations that succeed, of all and of each kind.",
+        .parameters = {served, when, what, before}},
        availability,
        kOfService},
       {{.name = "refused",

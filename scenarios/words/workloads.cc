@@ -1,4 +1,5 @@
 // What the clients do. Made in fixtures/platform/workloads.cc, which is given these parameters.
+#include "scenarios/language/error_classes.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -19,6 +20,17 @@ ParameterSpec reads() {
           .fallback = document::Percentage{50}};
 }
 
+// The error classes of every workload that speaks HTTP (harness/load/http_workload.h), and these.
+std::vector<std::string> http_errors(std::vector<std::string> own = {}) {
+  own.insert(own.begin(), {"timeout", "not sent", "connection lost", "broken response", kAnyStatus});
+  return own;
+}
+
+std::vector<std::string> vault_errors(std::vector<std::string> own = {}) {
+  own.insert(own.begin(), {"sealed", "no active node", "redirected"});
+  return http_errors(std::move(own));
+}
+
 std::vector<WorkloadSpec> of_vault() {
   const ParameterSpec remembers = {.name = "remembers",
                                    .type = ParameterType::kFlag,
@@ -28,33 +40,48 @@ std::vector<WorkloadSpec> of_vault() {
                               .type = ParameterType::kByteSize,
                               .doc = "Of what each secret holds beside its value; Vault takes no entry above 1 MiB.",
                               .bounds = document::Bounds<std::int64_t>{1, 1'000 << 10}};
-  return {
-      {"vault.register",
-       "vault",
-       "Reads and check-and-set writes of KV v2 secrets.",
-       {keys(20), reads(), size},
-       {"linearizable", "no_lost_acks"}},
-      {"application.secret",
-       "application",
-       "Replaces a secret in Vault while applications read it from their agent's file.",
-       {reads()},
-       {"staleness"}},
-      {"vault.each_node", "vault", "Asks each node in turn, whatever its state, over a new TLS connection.", {}, {}},
-      {"vault.static_login",
-       "vault",
-       "Logs in to the database with a static role, whose password Vault replaces. Needs postgres.",
-       {remembers},
-       {}},
-      {"vault.database_credentials",
-       "vault",
-       "Has Vault issue database credentials, logs in with them, renews and revokes. Needs postgres.",
-       {},
-       {"credentials_live"}},
-      {"vault.audited",
-       "vault",
-       "Numbered requests of several kinds, to be found in the audit logs at the end.",
-       {},
-       {"audit_complete"}}};
+  return {{"vault.register",
+           "vault",
+           "Reads and check-and-set writes of KV v2 secrets.",
+           {keys(20), reads(), size},
+           {"linearizable", "no_lost_acks", "valid_reads"},
+           {"linearizable"},
+           vault_errors()},
+          {"application.secret",
+           "application",
+           "Replaces a secret in Vault while applications read it from their agent's file.",
+           {reads()},
+           {"staleness", "valid_reads"},
+           {"valid_reads", "staleness"},
+           {"timeout", "not acknowledged", "no file", "no number"}},
+          {"vault.each_node",
+           "vault",
+           "Asks each node in turn, whatever its state, over a new TLS connection.",
+           {},
+           {},
+           {},
+           http_errors({"certificate expired"})},
+          {"vault.static_login",
+           "vault",
+           "Logs in to the database with a static role, whose password Vault replaces. Needs postgres.",
+           {remembers},
+           {},
+           {},
+           http_errors({"turned away", "no connection"})},
+          {"vault.database_credentials",
+           "vault",
+           "Has Vault issue database credentials, logs in with them, renews and revokes. Needs postgres.",
+           {},
+           {"credentials_live"},
+           {"credentials_live"},
+           vault_errors({"no connection", "no address"})},
+          {"vault.audited",
+           "vault",
+           "Numbered requests of several kinds, to be found in the audit logs at the end.",
+           {},
+           {"audit_complete"},
+           {"audit_complete"},
+           http_errors({"no log"})}};
 }
 
 std::vector<WorkloadSpec> of_postgres() {
@@ -70,38 +97,53 @@ std::vector<WorkloadSpec> of_postgres() {
                                   .doc = "Each holds 100 at first.",
                                   .fallback = std::int64_t(8),
                                   .bounds = document::Bounds<std::int64_t>{2, 1000}};
-  const ParameterSpec read_from = {.name = "read_from",
-                                   .type = ParameterType::kChoice,
-                                   .doc = "Which nodes a client reads from.",
-                                   .fallback = value("one_node"),
-                                   .choices = {{"one_node", "Each client stays with one, the primary included."},
-                                               {"any_node", "Each read goes to the next."}}};
+  const ParameterSpec read_from = {
+      .name = "read_from",
+      .type = ParameterType::kChoice,
+      .doc = "Which nodes a client reads from.",
+      .fallback = value("one_node"),
+      .choices = {
+          {"one_node", "Each client stays with one, the primary included."},
+          {"any_node", "Each read goes to the next."},
+          {"sync_standby",
+           "All reads go to the standby that is synchronous when the load begins, or without one to any standby."}}};
   const ParameterSpec few = keys(8, "How many keys are in use at one time; few make conflicts.");
+  const std::vector<std::string> errors = {"timeout", "no connection", "connection lost", kAnySqlstate};
   return {{"postgres.append",
            "postgres",
            "Appends rows through the load balancer and reads them back.",
            {keys(20), reads()},
-           {"no_lost_acks", "set_full", "monotonic_reads", "staleness"}},
+           {"no_lost_acks", "set_full", "monotonic_reads", "staleness", "valid_reads", "no_stale_reads"},
+           {"no_lost_acks", "valid_reads", "no_stale_reads"},
+           errors},
           {"postgres.list_append",
            "postgres",
            "Transactions that append to lists and read them.",
            {few, reads(), isolation},
-           {"isolation"}},
+           {"isolation", "no_stale_reads"},
+           {"isolation", "no_stale_reads"},
+           errors},
           {"postgres.rw_register",
            "postgres",
            "Transactions that write and read single values.",
            {few, reads(), isolation},
-           {"isolation"}},
+           {"isolation", "no_stale_reads"},
+           {"isolation", "no_stale_reads"},
+           errors},
           {"postgres.bank",
            "postgres",
            "Transfers between accounts, and reads of all of them.",
            {accounts, reads(), isolation},
-           {"bank"}},
+           {"bank"},
+           {"bank"},
+           errors},
           {"postgres.replica_reads",
            "postgres",
            "Writes through the load balancer, reads straight from primary and standbys.",
            {keys(20), reads(), read_from},
-           {"monotonic_reads", "staleness"}}};
+           {"monotonic_reads", "staleness", "valid_reads"},
+           {"valid_reads", "monotonic_reads"},
+           errors}};
 }
 
 std::vector<WorkloadSpec> of_identity() {
@@ -121,17 +163,23 @@ std::vector<WorkloadSpec> of_identity() {
            "identity",
            "Gets tokens, each key for a machine user of its own.",
            {keys(8), grant, retry_every},
-           {}},
+           {},
+           {},
+           http_errors({"no key"})},
           {"identity.users",
            "identity",
            "Makes machine users through the management API and looks them up at the end.",
            {keys(8)},
-           {"no_lost_acks"}},
+           {"no_lost_acks"},
+           {"no_lost_acks"},
+           http_errors()},
           {"identity.token_lifecycle",
            "identity",
            "Has tokens issued by one node, uses them at others, has id tokens checked, revokes.",
            {},
-           {"tokens_valid"}}};
+           {"tokens_valid"},
+           {"tokens_valid"},
+           http_errors({"not looked up", "no key set"})}};
 }
 
 std::vector<WorkloadSpec> of_objectstore() {
@@ -144,7 +192,9 @@ std::vector<WorkloadSpec> of_objectstore() {
            "objectstore",
            "Puts objects and gets them back.",
            {keys(20), reads(), size},
-           {"linearizable", "no_lost_acks"}}};
+           {"linearizable", "no_lost_acks", "valid_reads", "no_stale_reads"},
+           {"linearizable", "valid_reads", "no_stale_reads"},
+           http_errors({"torn object", "denied object", kAnyS3Code})}};
 }
 
 }  // namespace

@@ -21,9 +21,11 @@ using chamber::Arguments;
 
 int check(const CLI::App& app, Arguments& a) {
   a.judge.common = a.common;
-  const bool is_run = a.judge.judge.model.empty() && std::filesystem::is_directory(a.judge.path);
-  if (is_run) return chamber::check_command(a.common, a.judge.path);
-  if (app.get_subcommand("check")->count("--total") > 0) a.judge.judge.total = a.total;
+  const auto given = [&](const char* option) { return app.get_subcommand("check")->count(option) > 0; };
+  a.judge.by_model = given("--model") || given("--level") || given("--workload") || given("--total");
+  a.judge.has_time_limit = given("--time-limit");
+  a.judge.has_memory_limit = given("--memory-limit");
+  if (given("--total")) a.judge.judge.total = a.total;
   a.judge.judge.limits.time =
       std::chrono::duration_cast<chamber::Duration>(std::chrono::duration<double>(a.judge_seconds));
   a.judge.judge.limits.memory_bytes = a.judge_megabytes << 20;
