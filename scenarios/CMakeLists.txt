@@ -1,4 +1,5 @@
 add_subdirectory(language)
 add_subdirectory(words)
 add_subdirectory(runner)
+add_subdirectory(mutants)
 chamber_data(*/*.yaml observability/*.json)

@@ -1,4 +1,4 @@
-chamber_folder(chamber_cli LINKS chamber_session)
+chamber_folder(chamber_cli LINKS chamber_session chamber_mutants)
 find_package(CLI11 REQUIRED)
 target_link_libraries(chamber_cli PRIVATE CLI11::CLI11)
 add_executable(chamber main/main.cc)
@@ -28,6 +28,9 @@ foreach(name IN ITEMS
   set_tests_properties("scenario.${name}" PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON
     SKIP_RETURN_CODE 4)  # inconclusive is neither a pass nor a fail: ctest tells it as skipped
 endforeach()
+# No scenario of the catalogue may pass a mutant of its history. It needs no cell.
+add_test(NAME selftest.mutants COMMAND chamber selftest --mutants)
+set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
 # The short form: what no check may miss. `chamber selftest` has them all.
 add_test(NAME selftest.quick COMMAND chamber --runs "${CMAKE_BINARY_DIR}/selftest-runs" selftest --quick)
 set_tests_properties(selftest.quick PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON)

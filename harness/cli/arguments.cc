@@ -241,7 +241,14 @@ void add_commands(CLI::App& app, Arguments& a) {
   add_matrix_commands(app, a);
   add_results_commands(app, a);
   CLI::App* const selftest = app.add_subcommand("selftest", "Run broken systems and see that the checks catch them");
-  selftest->add_option("--only", a.selftest.only, "This broken system; may be repeated")->type_name("SYSTEM");
+  selftest
+      ->add_option("--only", a.selftest.only, "This broken system, or with --mutants this scenario; may be repeated")
+      ->type_name("SYSTEM");
+  CLI::Option* const mutants = selftest->add_flag(
+      "--mutants", a.selftest.mutants, "Find the defects that each scenario would miss, in simulated histories");
+  selftest->add_option("--set", a.selftest.overrides, "With --mutants: change one value of the scenarios")
+      ->type_name("PATH=VALUE")
+      ->needs(mutants);
   selftest->add_flag("--list", a.selftest.list, "Say which there are");
   selftest->add_flag("--breakages", a.selftest.breakages, "Say all that a setting `broken` can name");
   selftest->add_flag("--quick", a.selftest.quick, "The short form");
@@ -249,6 +256,7 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->check(CLI::Range(0, 1000));
   selftest->add_option("--jobs", a.selftest.jobs, "Cells side by side")->check(CLI::Range(1, 16));
   selftest->add_option("--out", a.selftest.out, "Where what went wrong is kept")->type_name("FOLDER");
+  for (const char* const other : {"--list", "--breakages", "--quick", "--healthy", "--out"}) mutants->excludes(other);
   app.add_subcommand("doctor", "Say what this machine offers and what it lacks")
       ->add_option("--on", a.doctor_on, "A platform file: say what is found in that platform instead")
       ->type_name("FILE");

@@ -165,6 +165,7 @@ Result<int> selftest(const SelftestCommandOptions& options) {
 }  // namespace
 
 int selftest_command(const SelftestCommandOptions& options) {
+  if (options.mutants) return mutants_command(options);
   const auto code = selftest(options);
   return code ? *code : report_error(code.error());
 }

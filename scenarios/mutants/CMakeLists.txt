@@ -1,0 +1,1 @@
+chamber_folder(chamber_mutants LINKS chamber_runner)

@@ -1,0 +1,243 @@
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "harness/history/transaction.h"
+#include "scenarios/mutants/mutator.h"
+#include "scenarios/mutants/workload_model.h"
+
+namespace chamber::mutants {
+namespace {
+
+using Values = std::vector<std::int64_t>;
+
+// A successful read or write of one key: an operation, or a step of a transaction.
+struct Access {
+  Operation* operation = nullptr;
+  std::size_t step = 0;
+  std::uint64_t key = 0;
+  bool reads = false;
+  Values values;
+};
+
+// Edits what the reads of one load returned.
+class DataEditor {
+ public:
+  DataEditor(History& history, const std::string& load, const WorkloadModel& model, Instant from)
+      : history_(history), model_(model), from_(from) {
+    const auto workload = history.find_name(load);
+    for (Operation& operation : history.operations) {
+      if (operation.workload == workload && operation.outcome == Outcome::kOk) collect(operation);
+    }
+  }
+
+  // A list lacks one element in every read. A register keeps the value before its last write; where reads may lag, it
+  // gets no later write at all.
+  bool lose() {
+    const Access* write = first([](const Access& access) { return !access.reads; });
+    if (write == nullptr) return false;
+    std::set<std::int64_t> lost{write->values.front()};
+    for (const Access& later : accesses_) {
+      if (!is_register() || later.reads || later.key != write->key || &later < write) continue;
+      if (!model_.lags) lost.clear();
+      lost.insert(later.values.front());
+    }
+    return hide(lost, kNever);
+  }
+
+  // For 2 s no read shows a new write.
+  bool delay() {
+    const Instant until = from_ + std::chrono::seconds(2);
+    std::set<std::int64_t> hidden;
+    for (const Access& access : accesses_) {
+      const Instant at = access.operation->start;
+      if (!access.reads && at >= from_ && at < until) hidden.insert(access.values.front());
+    }
+    return hide(hidden, until);
+  }
+
+  // One read lacks the latest write. Where reads may lag, the last read lacks all writes but the first.
+  bool make_stale() {
+    std::map<std::uint64_t, Values> written;
+    const Access* read = nullptr;
+    Values stale;
+    for (const Access& access : accesses_) {
+      Values& of_key = written[access.key];
+      if (!access.reads) of_key.push_back(access.values.front());
+      if (!access.reads || of_key.size() < 2 || access.operation->start < from_) continue;
+      read = &access;
+      stale = {model_.lags ? of_key.front() : of_key[of_key.size() - 2]};
+      if (!is_register()) stale.assign(of_key.begin(), of_key.end() - 1);
+      if (!model_.lags) break;
+    }
+    if (read != nullptr) rewrite(*read, stale);
+    return read != nullptr;
+  }
+
+  bool make_foreign() {
+    return edit_one_read(1, [this](const Access& read, Values& values) {
+      const auto other =
+          std::ranges::find_if(accesses_, [&](const Access& one) { return !one.reads && one.key != read.key; });
+      if (is_register()) values.clear();
+      values.push_back(other == accesses_.end() || model_.data == Data::kAuditLog ? -1 : other->values.front());
+    });
+  }
+
+  bool duplicate() {
+    return edit_one_read(1, [](const Access&, Values& values) { values.push_back(values.back()); });
+  }
+
+  bool reorder() {
+    return edit_one_read(2, [](const Access&, Values& values) { std::swap(values.front(), values.back()); });
+  }
+
+  // One read gets half of an object, or sees half of a transfer.
+  bool tear() {
+    if (model_.data == Data::kAccounts)
+      return edit_one_read(1, [](const Access&, Values& values) { --values.front(); });
+    const Access* const read = first([](const Access& access) { return access.reads; });
+    if (read == nullptr) return false;
+    read->operation->outcome = Outcome::kFail;
+    read->operation->error = history_.intern(model_.torn);
+    read->operation->value.reset();
+    return true;
+  }
+
+ private:
+  [[nodiscard]] bool is_register() const {
+    return model_.data == Data::kRegisters || model_.data == Data::kRegisterTransactions;
+  }
+
+  void collect(Operation& operation) {
+    const auto words = history_.payload_of(operation);
+    if (operation.function != Function::kTxn) {
+      const Values values = operation.value ? Values{*operation.value} : Values(words.begin(), words.end());
+      accesses_.push_back({&operation, 0, operation.key, operation.function == Function::kRead, values});
+      return;
+    }
+    TransactionReader reader(words);
+    std::size_t number = 0;
+    for (auto step = reader.next(); step; step = reader.next()) {
+      const bool reads = step->kind == MicroOp::Kind::kRead || step->kind == MicroOp::Kind::kReadList;
+      accesses_.push_back({&operation, number++, step->key, reads, {step->values.begin(), step->values.end()}});
+    }
+  }
+
+  template <typename Fits>
+  [[nodiscard]] const Access* first(const Fits& fits) const {
+    const auto found = std::ranges::find_if(
+        accesses_, [&](const Access& access) { return access.operation->start >= from_ && fits(access); });
+    return found == accesses_.end() ? nullptr : &*found;
+  }
+
+  bool edit_one_read(std::size_t least_values, const std::function<void(const Access&, Values&)>& edit) {
+    const Access* const read =
+        first([&](const Access& access) { return access.reads && access.values.size() >= least_values; });
+    if (read == nullptr) return false;
+    Values values = read->values;
+    edit(*read, values);
+    rewrite(*read, values);
+    return true;
+  }
+
+  // Reads before `until` return what they would have without these writes.
+  bool hide(const std::set<std::int64_t>& hidden, Instant until) {
+    bool changed = false;
+    std::map<std::uint64_t, Values> last_visible;
+    for (const Access& access : accesses_) {
+      if (!access.reads && !hidden.contains(access.values.front())) last_visible[access.key] = access.values;
+      if (!access.reads || access.operation->start < from_ || access.operation->start >= until) continue;
+      Values values = access.values;
+      if (std::erase_if(values, [&](std::int64_t value) { return hidden.contains(value); }) == 0) continue;
+      rewrite(access, is_register() ? last_visible[access.key] : values);
+      changed = true;
+    }
+    return changed;
+  }
+
+  void rewrite(const Access& read, const Values& values) {
+    Operation& operation = *read.operation;
+    if (operation.function == Function::kTxn) {
+      Values words;
+      TransactionReader reader(history_.payload_of(operation));
+      std::size_t number = 0;
+      for (auto step = reader.next(); step; step = reader.next()) {
+        append_micro_op(words, step->kind, step->key, number++ == read.step ? std::span(values) : step->values);
+      }
+      history_.set_payload(operation, words);
+    } else if (is_register()) {
+      operation.value = values.empty() ? std::nullopt : std::optional(values.front());
+    } else {
+      history_.set_payload(operation, values);
+    }
+  }
+
+  History& history_;
+  const WorkloadModel& model_;
+  Instant from_;                  // the defect shows at the first place from here on
+  std::vector<Access> accesses_;  // by start
+};
+
+// Turns the answers to the uses of one credential into their opposite: one that is accepted at the end or, with
+// `revoked`, one that is refused then.
+bool invert_uses(History& history, const std::string& load, bool revoked, std::size_t most) {
+  const auto workload = history.find_name(load);
+  const Outcome right = revoked ? Outcome::kFail : Outcome::kOk;
+  const auto is_right_use = [&](const Operation& use) {
+    return use.workload == workload && use.function == Function::kUse && use.outcome == right;
+  };
+  const auto last =
+      std::ranges::find_if(history.operations, [&](const Operation& use) { return use.final && is_right_use(use); });
+  if (last == history.operations.end()) return false;
+  const std::optional<std::int64_t> credential = last->value;
+  std::size_t inverted = 0;
+  for (Operation& use : history.operations) {
+    if (!is_right_use(use) || use.value != credential || inverted++ >= most) continue;
+    use.outcome = revoked ? Outcome::kOk : Outcome::kFail;
+    use.error = revoked ? 0 : history.intern(kConflict);
+  }
+  return true;
+}
+
+}  // namespace
+
+Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language::LoadEntry& load) {
+  const WorkloadModel* const model = CHAMBER_TRY(model_of(*load.workload));
+  const std::string name = *load.name();
+  const std::string advice = model->lags ? "add {staleness: " + name + ", at_most: …}"
+                                         : "enforce the invariants of " + name + "; a run's report says why one is not";
+  std::vector<Mutator> mutators;
+  if (model->data == Data::kCredentials) {
+    const auto add = [&](const char* defect, const char* about, bool revoked, std::size_t most) {
+      mutators.push_back(
+          {defect, name, about, advice, [=](History& history) { return invert_uses(history, name, revoked, most); }});
+    };
+    add("lost value", "an issued credential is always refused", false, SIZE_MAX);
+    add("stale value", "a revoked credential is still accepted", true, SIZE_MAX);
+    add("invisible for a while", "an issued credential is refused once", false, 1);
+    return mutators;
+  }
+  // A read that may lag shows a loss only when much of the load is still to come.
+  const Instant from = run.history.origin + *run.plan.duration * (model->lags ? 1 : 3) / 4;
+  const auto add = [&](bool fits, const char* defect, const char* about, bool (DataEditor::*edit)()) {
+    if (!fits) return;
+    mutators.push_back({defect, name, about, advice,
+                        [=](History& history) { return (DataEditor(history, name, *model, from).*edit)(); }});
+  };
+  const Data data = model->data;
+  const bool ordered = data == Data::kLists || data == Data::kListTransactions;
+  const bool read_under_load = ordered || data == Data::kRegisters || data == Data::kRegisterTransactions;
+  const bool elements = ordered || data == Data::kSets || data == Data::kAuditLog;
+  add(read_under_load || elements, "lost value", "an acknowledged write is gone", &DataEditor::lose);
+  add(read_under_load, "stale value", "one read returns an old state", &DataEditor::make_stale);
+  add(read_under_load || elements, "foreign value", "one read returns a value that is not its key's",
+      &DataEditor::make_foreign);
+  add(elements, "duplicated value", "one read shows an element twice", &DataEditor::duplicate);
+  add(ordered, "reordered values", "one read shows two elements swapped", &DataEditor::reorder);
+  add(data == Data::kAccounts || !model->torn.empty(), "torn value", "one read sees half of a write",
+      &DataEditor::tear);
+  add(read_under_load && !model->lags, "invisible for a while", "reads miss new writes for 2 s", &DataEditor::delay);
+  return mutators;
+}
+
+}  // namespace chamber::mutants

@@ -1,0 +1,40 @@
+#include "scenarios/mutants/mutation.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "scenarios/mutants/mutator.h"
+#include "scenarios/runner/checks_of.h"
+
+namespace chamber::mutants {
+
+Result<std::vector<Mutant>> test_mutants(const language::Plan& plan) {
+  const HealthyRun run = CHAMBER_TRY(simulate(plan));
+  const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan, run.budgets, {}));
+  for (const CheckResult& result : run_checks(run.history, checks).results) {
+    if (result.judgement == Judgement::kPass) continue;
+    return fail(ErrorKind::kInput, "{} does not pass on a flawless system: {} is {}: {}", *plan.name, result.check,
+                to_string(result.judgement), result.summary);
+  }
+  std::vector<Mutator> mutators = failover_mutators(run);
+  for (const language::LoadEntry& load : plan.load) {
+    for (const auto make : {data_mutators, service_mutators}) {
+      std::vector<Mutator> made = CHAMBER_TRY(make(run, load));
+      std::ranges::move(made, std::back_inserter(mutators));
+    }
+  }
+  std::vector<Mutant> mutants;
+  for (const Mutator& mutator : mutators) {
+    History history = run.history;
+    if (!mutator.apply(history)) continue;
+    const Verdict verdict = run_checks(history, checks);
+    Mutant mutant{mutator.name, mutator.subject, mutator.about, mutator.advice, verdict.overall, {}};
+    for (const CheckResult& result : verdict.results) {
+      if (result.judgement == Judgement::kFail) mutant.failed_checks.push_back(result.check);
+    }
+    mutants.push_back(std::move(mutant));
+  }
+  return mutants;
+}
+
+}  // namespace chamber::mutants

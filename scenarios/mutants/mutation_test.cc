@@ -1,0 +1,65 @@
+#include "scenarios/mutants/mutation.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "scenarios/mutants/test_runs.h"
+#include "scenarios/mutants/workload_model.h"
+
+namespace chamber::mutants {
+namespace {
+
+std::vector<Mutant> mutants_of(const Result<language::Plan>& plan) {
+  EXPECT_TRUE(plan) << plan.error().message();
+  if (!plan) return {};
+  const auto mutants = test_mutants(*plan);
+  EXPECT_TRUE(mutants) << mutants.error().message();
+  return mutants.value_or(std::vector<Mutant>{});
+}
+
+TEST(Mutation, NamesTheDefectsThatAScenarioWithoutLimitsMisses) {
+  std::set<std::string> survivors;
+  for (const Mutant& mutant :
+       mutants_of(shipped_plan("failover/vault-leader-isolated", {"checks=[{linearizable: vault.register}]"}))) {
+    if (!mutant.killed()) survivors.insert(mutant.name);
+  }
+  EXPECT_THAT(survivors, testing::UnorderedElementsAre("no failover", "read stalled", "write stalled", "cas stalled",
+                                                       "returns late", "flaps"));
+}
+
+// A mutant that is killed for another reason than its defect would prove nothing.
+TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
+  for (const language::WorkloadSpec& workload : language::standard_workloads()) {
+    SCOPED_TRACE(workload.name);
+    const auto model = model_of(workload.name);
+    ASSERT_TRUE(model);
+    const std::string text = fmt::format(
+        "name: x\nabout: It works.\nstack: {{vault: 1, postgres: 1, identity: 1, objectstore: 1, application: 1}}\n"
+        "load: [{{workload: {0}, rate: 40/s}}]\nduration: 12s\nchecks: [{{outage: {0}, at_most: 1s}}{1}]\n",
+        workload.name, (*model)->lags ? ", {staleness: " + workload.name + ", at_most: 3s}" : "");
+    const std::vector<Mutant> mutants =
+        mutants_of(language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()));
+    EXPECT_GE(mutants.size(), (*model)->data == Data::kNone ? 5U : 8U);
+    for (const Mutant& mutant : mutants) {
+      EXPECT_TRUE(mutant.killed()) << mutant.name;
+      const bool of_data = mutant.name.find("value") != std::string::npos || mutant.name.starts_with("invisible");
+      for (const std::string& check : mutant.failed_checks) {
+        EXPECT_NE(of_data, check.starts_with("outage") || check.starts_with("service restored"))
+            << mutant.name << ": " << check;
+      }
+    }
+  }
+}
+
+TEST(Mutation, RefusesAScenarioThatFailsOnAFlawlessSystem) {
+  const auto plan =
+      shipped_plan("failover/vault-step-down", {"checks[1]={throughput: vault.register, at_least: 900/s}"});
+  ASSERT_TRUE(plan) << plan.error().message();
+  const auto mutants = test_mutants(*plan);
+  ASSERT_FALSE(mutants);
+  EXPECT_THAT(mutants.error().message(), testing::HasSubstr("does not pass on a flawless system: throughput"));
+}
+
+}  // namespace
+}  // namespace chamber::mutants

@@ -1,0 +1,72 @@
+// A correct server for each workload, in memory: it answers the operations of a simulated run.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "harness/base/random.h"
+#include "harness/history/history.h"
+#include "scenarios/language/scenario.h"
+
+namespace chamber::mutants {
+
+// The data that a workload keeps. It decides which mutators fit.
+enum class Data : std::uint8_t {
+  kNone,
+  kRegisters,
+  kLists,
+  kSets,  // read only at the end
+  kRegisterTransactions,
+  kListTransactions,
+  kAccounts,
+  kCredentials,
+  kAuditLog,
+};
+
+struct WorkloadModel {
+  std::string_view workload;
+  Data data = Data::kNone;
+  std::vector<Function> changes = {};  // the kinds of operations besides reads; with Data::kNone all kinds
+  bool lags = false;                   // reads may be stale, and there are no final reads
+  std::string_view torn = {};          // the error class of a corrupt read; empty: there is none
+};
+
+// kHarness for a workload that has none.
+[[nodiscard]] Result<const WorkloadModel*> model_of(std::string_view workload);
+
+// Operations take effect one after the other.
+class ModelServer {
+ public:
+  ModelServer(const WorkloadModel& model, const language::LoadEntry& load);
+
+  // Chooses the next operation and its result. `refuses` says which kinds fail now, without an effect.
+  void perform(const std::function<bool(const Operation&)>& refuses, Operation& operation, History& history);
+  // Without their times.
+  [[nodiscard]] std::vector<Operation> final_reads(History& history);
+
+ private:
+  void choose(Operation& operation);
+  void read(Operation& operation, History& history);
+  void change(Operation& operation, History& history);
+  void transact(Operation& operation, History& history);
+  void add_read_step(std::uint64_t key, std::vector<std::int64_t>& words);
+  [[nodiscard]] bool holds_one_value() const;
+
+  const WorkloadModel& model_;
+  std::uint64_t keys_;
+  double reads_;
+  Random random_{1};
+  std::int64_t next_value_ = 1;
+  std::map<std::uint64_t, std::vector<std::int64_t>> values_;
+  std::deque<std::uint64_t> unread_;  // keys, by the time of their write
+  std::vector<std::int64_t> balances_;
+  std::vector<std::int64_t> issued_;
+  std::set<std::int64_t> revoked_;
+};
+
+}  // namespace chamber::mutants
