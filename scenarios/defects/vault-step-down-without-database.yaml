@@ -4,7 +4,8 @@ about: A Vault leader that cannot reach the database hands over within the elect
 stack: {vault: 3, postgres: 1}
 load:
   - {workload: vault.register, rate: 50/s, keys: 10, timeout: 2s}
-  - {workload: vault.database_credentials, rate: 2/s, timeout: 20s}
+  # A third of these operations make Vault call the database, and one such call must be pending at the step-down.
+  - {workload: vault.database_credentials, rate: 5/s, timeout: 20s}
 faults:
   - {at: 6s, do: partition, target: vault.leader, to: loadbalancer.all, for: 20s}
   - {at: 9s, do: vault.step-down}
@@ -17,6 +18,6 @@ checks:
 known_defects:
   - server: vault
     versions: ">=1.21, <2"
-    checks: [outage vault.register, outage vault.database_credentials]
+    checks: [outage vault.register, outage vault.database_credentials, roles_changed vault.leader]
     about: A leader that steps down serves nothing, but keeps the HA lock until its requests to the unreachable database end.
     upstream: hashicorp/vault#10619
