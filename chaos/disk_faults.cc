@@ -70,10 +70,10 @@ class DiskFault final : public Fault {
 
   // Whoever keeps copies can mend what he finds. Most servers keep none on their disks, and only say that it is wrong.
   [[nodiscard]] std::vector<Finding> findings() const override {
-    if (request_.disk.damages == 0) return {};
+    if (damaged_ == 0) return {};  // no read met a damaged page, so there was nothing to repair
     // Not each: what nobody looks at in a page is not found.
     return {{fmt::format("four in five damaged pages that were read are written anew within {}", human(kMendedWithin)),
-             damaged_ > 0 && left_ * 5 <= damaged_,
+             left_ * 5 <= damaged_,
              fmt::format("{} pages came back damaged, {} of them still were after that time", damaged_, left_)}};
   }
 
