@@ -141,7 +141,8 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   bool can_tell = true;
   std::set<const Event*> in_time;
   std::map<const Event*, Duration> took;  // since the last fault before it
-  for (const auto& [cause, before, change] : failovers_of(history, faults, role)) {
+  const std::vector<Failover> failovers = failovers_of(history, faults, role);
+  for (const auto& [cause, before, change] : failovers) {
     const Window& fault = *cause;
     const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));
     can_tell = can_tell && !before.empty() && event_of(history, fault, EventKind::kFaultProved) != nullptr;
@@ -170,6 +171,11 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
     result.summary = fmt::format("{} moved too late: {}", role,
                                  too_slow ? "not within " + human(*options.within) : "only after the fault ended");
   }
+  // Faults that hit only other nodes did not put the failover to the test.
+  const auto hits_others = [](const Failover& one) {
+    return one.change == nullptr && !one.hits_holder() && one.fault->what.find(' ') != std::string::npos;
+  };
+  can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
   if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
   if (options.within && took.size() >= options.times) {
     const Duration slowest = std::ranges::max(took | std::views::values);

@@ -33,7 +33,7 @@ struct RolesChangedOptions {
 
 // A failover is another node taking the role after a fault started, and before the deadlines in the options. If nobody
 // had the role when the fault started, the first holder after that is the one to replace. inconclusive: a fault was not
-// proven, or nobody was seen with the role.
+// proven, all faults hit other nodes, or nobody was seen with the role.
 [[nodiscard]] CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options);
 
 // Every promise that faults and actions of this kind ("vault.rekey") looked at was held; one that was seen broken

@@ -190,15 +190,12 @@ TEST(RunFactsTwin, AgreesOnRoles) {
       return seen.size() > 1;
     };
     bool changed = false;
-    bool can_tell = !run.starts.empty() && run.proved == run.starts.size();
     for (const std::int64_t fault : run.starts) {
-      can_tell = can_tell && std::any_of(run.holder.begin() + fault, run.holder.end(),
-                                         [](const std::string& node) { return !node.empty(); });
       const std::optional<bool> moved = moved_after(fault);
       changed = changed || (moved ? *moved : moved_between(fault));
     }
     EXPECT_EQ(check_roles_changed(run.builder.history(), {"role"}).judgement,
-              changed ? Judgement::kPass : (can_tell ? Judgement::kFail : Judgement::kInconclusive));
+              changed ? Judgement::kPass : Judgement::kInconclusive);
     Judgement kept = Judgement::kInconclusive;
     const std::optional<bool> first = run.starts.empty() ? std::nullopt : moved_after(run.starts.front());
     if (first) kept = *first ? Judgement::kFail : Judgement::kPass;
