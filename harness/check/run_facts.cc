@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 #include <sstream>
 #include <string_view>
@@ -47,6 +46,12 @@ Instant failover_deadline(const History& history, const Window& fault, const Rol
   const bool lasts = proof != nullptr && undo != nullptr && undo->at - proof->at >= std::chrono::seconds(1);
   return std::min(options.within ? fault.from + *options.within : kNever,
                   lasts && options.before_fault_ends ? fault.to : kNever);
+}
+
+Duration longest_of(const std::map<const Event*, Duration>& times) {
+  Duration longest{};
+  for (const auto& [change, time] : times) longest = std::max(longest, time);
+  return longest;
 }
 
 // A fault, and the first change of the role after its start.
@@ -167,7 +172,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   } else if (took.size() < options.times) {
     result.summary = fmt::format("{} moved {} of {} times", role, took.size(), options.times);
   } else {
-    const bool too_slow = options.within && std::ranges::max(took | std::views::values) > *options.within;
+    const bool too_slow = options.within && longest_of(took) > *options.within;
     result.summary = fmt::format("{} moved too late: {}", role,
                                  too_slow ? "not within " + human(*options.within) : "only after the fault ended");
   }
@@ -178,7 +183,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
   if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
   if (options.within && took.size() >= options.times) {
-    const Duration slowest = std::ranges::max(took | std::views::values);
+    const Duration slowest = longest_of(took);
     result.budget = Budget{result.check, seconds(*options.within), seconds(slowest), "s", options.source, true};
   }
   return result;

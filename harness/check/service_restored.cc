@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <vector>
 
 #include "harness/check/windows.h"
@@ -54,7 +53,8 @@ class Restoration {
     const Instant last_second = operations.back()->intended - std::chrono::seconds(1);
     std::size_t tried = 0;
     std::size_t good = 0;
-    for (const Operation* operation : operations | std::views::reverse) {
+    for (std::size_t i = operations.size(); i-- > 0;) {
+      const Operation* const operation = operations[i];
       if (operation->intended < last_second) {
         if (tried >= kLeastForMajority) break;
         if (served(history_, *operations.back())) return true;
@@ -94,7 +94,8 @@ class Restoration {
   void judge_final_reads() {
     std::map<std::uint64_t, bool> answered;
     for (const Operation* read : final_reads_) answered[read->key] |= served(history_, *read);
-    for (const Operation* read : final_reads_ | std::views::reverse) {
+    for (std::size_t i = final_reads_.size(); i-- > 0;) {
+      const Operation* const read = final_reads_[i];
       if (answered[read->key]) continue;
       report(Judgement::kFail, fmt::format("no final read of key {} was answered", history_.key_text(read->key)),
              *read);

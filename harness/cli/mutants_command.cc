@@ -7,6 +7,7 @@
 
 #include "harness/cli/commands.h"
 #include "harness/session/cell_client.h"
+#include "harness/session/wire_format.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/mutants/mutation.h"
 #include "scenarios/words/words.h"
