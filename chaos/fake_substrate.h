@@ -151,11 +151,17 @@ class FakeDisks final : public Disks {
  public:
   Result<void> trouble(const std::string&, const DiskTrouble& trouble) override {
     lasts = trouble;
+    damages_ = trouble.damages > 0;
     return {};
   }
   Result<DiskTroubleSeen> seen(const std::string&) override {
     if (!effective) return DiskTroubleSeen{};
-    return DiskTroubleSeen{.no_room = 1, .waiting = 2, .waited = 3, .failed = 4, .damaged = 5, .left = 1};
+    DiskTroubleSeen counts{.no_room = 1, .waiting = 2, .waited = 3, .failed = 4};
+    if (damages_) {
+      counts.damaged = 5;
+      counts.left = 1;
+    }
+    return counts;
   }
   Result<void> end_trouble(const std::string&) override {
     lasts.reset();
@@ -164,6 +170,9 @@ class FakeDisks final : public Disks {
 
   bool effective = true;
   std::optional<DiskTrouble> lasts;
+
+ private:
+  bool damages_ = false;  // the counts outlive the fault
 };
 
 // Memory that somebody takes whenever it is looked at.

@@ -130,7 +130,7 @@ TEST_F(FaultTest, ADiskIsHurtUntilTheEnd) {
     substrate_.fake_disks.effective = false;
     EXPECT_FALSE(fault->prove({})) << kind << " hurts nobody";
     ASSERT_TRUE(fault->undo());
-    for (const Finding& finding : fault->findings()) EXPECT_FALSE(finding.held) << "nothing was damaged";
+    EXPECT_TRUE(fault->findings().empty()) << "no damaged page was read";
   }
   substrate_.has_disk = false;
   EXPECT_EQ(make_fault({.kind = "fill_disk", .targets = {"vault-0"}}, substrate_).error().kind(), ErrorKind::kHarness);
