@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include <cctype>
-#include <pqxx/pqxx>
 
+#include "harness/base/libpqxx.h"
 #include "reports/results/database.h"
 
 namespace chamber::results {
