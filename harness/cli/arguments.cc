@@ -102,6 +102,9 @@ void add_matrix_commands(CLI::App& app, Arguments& a) {
       ->type_name("LAYOUT")
       ->capture_default_str();
   plan->add_option("--shards", a.matrix.shards, "How many jobs; as many as the estimates ask for when left out");
+  plan->add_flag("--check", a.matrix.check, "List the cases that cannot run on this machine instead; exit 4 if any")
+      ->excludes("--format")
+      ->excludes("--shards");
   CLI::App* const run = named("run", "Run its cases, side by side as far as memory and cores go");
   run->add_option("--shard", a.matrix.shard, "2/5: only the second of five parts")
       ->type_name("PART")
@@ -261,9 +264,11 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->add_option("--on", a.doctor_on, "A platform file: say what is found in that platform instead")
       ->type_name("FILE");
   CLI::App* const servers = app.add_subcommand("servers", "List the servers that cells are made of");
-  servers->add_subcommand("get", "Obtain servers")
-      ->add_option("name", a.words, "Which; all that are missing when left out")
-      ->type_name("SERVER");
+  CLI::App* const get = servers->add_subcommand("get", "Obtain servers");
+  get->add_option("name", a.servers_get.names, "Which; all that are missing when left out")->type_name("SERVER");
+  get->add_option("--for", a.servers_get.matrix, "Also the optional servers and the versions that this matrix needs")
+      ->type_name("MATRIX");
+  get->add_flag("--dry-run", a.servers_get.dry_run, "Print the names of the servers and get nothing");
   CLI::App* const list = app.add_subcommand("list", "List the scenarios, or the words that they can use");
   list->add_option("kind", a.kind, "scenarios, workloads, faults, checks, targets, components, budgets")
       ->type_name("KIND")

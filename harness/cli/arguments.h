@@ -32,6 +32,7 @@ struct Arguments {
   std::string node;
   std::vector<std::string> cells;
   std::vector<std::string> words;
+  ServersGetOptions servers_get;
   DescribeOptions describe;
   std::string kind = "scenarios";
   bool markdown = false;

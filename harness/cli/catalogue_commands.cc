@@ -2,12 +2,14 @@
 #include <fmt/ranges.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/servers/table.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/matrix_commands.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
@@ -197,16 +199,41 @@ Result<servers::Obtained> get_server(const servers::Catalogue& catalogue, const 
               stand_in);
 }
 
-Result<int> get_servers(const CommonOptions& options, const std::vector<std::string>& names) {
-  const auto catalogue = CHAMBER_TRY(server_catalogue());
-  std::vector<std::string> wanted = names;
-  if (wanted.empty()) {
-    for (const servers::Entry& entry : catalogue.entries) {
-      if (!entry.on_request) wanted.push_back(entry.name);
+struct WantedServer {
+  std::string name;
+  bool named;  // no stand-in may take its place
+};
+
+Result<std::vector<WantedServer>> wanted_servers(const servers::Catalogue& catalogue,
+                                                 const ServersGetOptions& options) {
+  std::vector<WantedServer> wanted;
+  const auto add = [&](const std::string& name, bool named) {
+    const auto same = std::ranges::find(wanted, name, &WantedServer::name);
+    if (same == wanted.end()) {
+      wanted.push_back({name, named});
+    } else {
+      same->named = same->named || named;
     }
+  };
+  for (const std::string& name : options.names) add(name, true);
+  if (!options.names.empty() && options.matrix.empty()) return wanted;
+  for (const servers::Entry& entry : catalogue.entries) {
+    if (!entry.on_request) add(entry.name, false);
   }
-  for (const std::string& name : wanted) {
-    const auto got = CHAMBER_TRY(get_server(catalogue, name, !names.empty(), options));
+  if (options.matrix.empty()) return wanted;
+  for (const std::string& name : CHAMBER_TRY(extra_servers_of_matrix(options.matrix))) add(name, true);
+  return wanted;
+}
+
+Result<int> get_servers(const ServersGetOptions& options) {
+  const auto catalogue = CHAMBER_TRY(server_catalogue());
+  for (const WantedServer& wanted : CHAMBER_TRY(wanted_servers(catalogue, options))) {
+    if (options.dry_run) {
+      CHAMBER_TRY(catalogue.find(wanted.name));
+      std::puts(wanted.name.c_str());
+      continue;
+    }
+    const auto got = CHAMBER_TRY(get_server(catalogue, wanted.name, wanted.named, options.common));
     const servers::Server& server = got.server;
     std::fputs(fmt::format("{:18} {:14} {}\n", server.name, server.version, server.source).c_str(), stdout);
     if (got.instead_of.empty()) continue;
@@ -245,8 +272,8 @@ int servers_command(const CommonOptions& options) {
   return finish(list_servers(options));
 }
 
-int servers_get_command(const CommonOptions& options, const std::vector<std::string>& names) {
-  return finish(get_servers(options, names));
+int servers_get_command(const ServersGetOptions& options) {
+  return finish(get_servers(options));
 }
 
 }  // namespace chamber

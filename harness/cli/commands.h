@@ -91,7 +91,13 @@ int render_command(const std::string& on, const std::string& stack);
 // `on`: a platform file, which is then put into a cluster and looked at; empty: the machine.
 int doctor_command(const CommonOptions& options, const std::string& on);
 int servers_command(const CommonOptions& options);
-int servers_get_command(const CommonOptions& options, const std::vector<std::string>& names);
+struct ServersGetOptions {
+  CommonOptions common = {};
+  std::vector<std::string> names = {};  // empty: all that are not `on_request`
+  std::string matrix = {};              // also what the cases of this matrix need
+  bool dry_run = false;                 // only print the names
+};
+int servers_get_command(const ServersGetOptions& options);
 
 // `kind`: "scenarios", or the words of the language of one kind (scenarios/language/explain.h).
 int list_command(const CommonOptions& options, const std::string& kind, bool markdown);

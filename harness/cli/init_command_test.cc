@@ -92,6 +92,41 @@ TEST_F(Repository, BeginsWithWhatRunsAtOnce) {
   EXPECT_THAT(judged.err, Not(HasSubstr("gate.yaml"))) << "the gate can be read";
 }
 
+TEST_F(Repository, GetsTheServersThatAMatrixNeeds) {
+  const auto servers_for = [&](const std::string& scenarios) {
+    write(".chamber/matrix/some.yaml",
+          "name: some\nabout: Some.\naxes: {environment: [as-written], configuration: [minimal], scenario: [" +
+              scenarios + "]}\n");
+    const Ended listed = run([] { return servers_get_command({.matrix = "some", .dry_run = true}); });
+    EXPECT_EQ(listed.code, 0) << listed.err;
+    return listed.out;
+  };
+  const std::string usual = run([] { return servers_get_command({.dry_run = true}); }).out;
+  EXPECT_THAT(usual, HasSubstr("vault\n"));
+  EXPECT_EQ(servers_for("failover/vault-leader-killed"), usual);
+  EXPECT_EQ(servers_for("observability/*"), usual + "alertmanager\nblackbox-exporter\nprometheus\n");
+  EXPECT_EQ(servers_for("seal/kms-down, deployment/vault-upgraded-node-by-node"),
+            usual + "local-kms\nvault@1.21.0\nvault@1.21.1\n");
+  EXPECT_EQ(run([] { return servers_get_command({.matrix = "none", .dry_run = true}); }).code, 2);
+}
+
+TEST_F(Repository, ListsTheCasesThatCannotRunHere) {
+  write(".chamber/matrix/some.yaml",
+        "name: some\nabout: Some.\naxes: {environment: [as-written], configuration: [minimal], "
+        "scenario: [failover/vault-step-down]}\n");
+  MatrixOptions options;
+  options.matrix = "some";
+  options.check = true;
+  options.common.servers["vault"] = root_ / "no-vault";
+  const Ended checked = run([&] { return matrix_plan_command(options); });
+  EXPECT_EQ(checked.code, 4) << checked.err;
+  EXPECT_THAT(checked.out, HasSubstr("as-written.minimal.local.complete.vault-step-down: "));
+  EXPECT_THAT(checked.out, HasSubstr("some: 0 of 1 cases can run on this machine\n"));
+  options.common.json = true;
+  const json listed = json::parse(run([&] { return matrix_plan_command(options); }).out);
+  EXPECT_EQ(listed.at("not_run").at(0).at("id"), "as-written.minimal.local.complete.vault-step-down");
+}
+
 TEST_F(Repository, KeepsWhatIsThere) {
   write(".chamber/gate.yaml", "mine\n");
   const Ended begun = init();

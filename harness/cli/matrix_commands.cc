@@ -11,6 +11,7 @@
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"
+#include "harness/cli/matrix_needs.h"
 #include "harness/cli/matrix_view.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
@@ -27,8 +28,6 @@
 #include "matrix/scenario_digest.h"
 #include "reports/escape.h"
 #include "reports/matrix_report.h"
-#include "scenarios/language/cell_stack.h"
-#include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
 #include "scenarios/words/words.h"
 
@@ -113,28 +112,31 @@ Result<ShardOf> shard_of(const std::string& text) {
   return shard;
 }
 
-// Whether this machine has what a case needs, asked as `chamber run` would ask, without starting anything.
-Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
-                       ForeseenPlatforms& foreseen) {
-  language::PlanRequest request = CHAMBER_TRY(catalogue.request(test.arguments.front()));
-  std::string on = kLocal;
-  for (std::size_t i = 1; i + 1 < test.arguments.size(); ++i) {
-    if (test.arguments[i] == "--set") request.overrides.push_back(test.arguments[i + 1]);
-    if (test.arguments[i] == "--on") on = test.arguments[i + 1];
+// Exit code 4, as a run of the matrix would have, when a case cannot run.
+Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  ForeseenPlatforms foreseen;
+  json not_run = json::array();
+  std::string text;
+  for (const matrix::Case& test : made.cases) {
+    const auto why = test.cannot ? test.cannot : why_not_here(test, catalogue, common, foreseen);
+    if (!why) continue;
+    not_run.push_back({{"id", test.id}, {"why", *why}});
+    text += fmt::format("{}: {}\n", test.id, escape_terminal(*why));
   }
-  if (test.is_broken()) request.variant = language::Variant::kBroken;
-  const auto plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
-  CHAMBER_CHECK(require_possible(on, plan, foreseen));
-  return require_machine(on, CHAMBER_TRY(language::cell_stack(plan)), common.servers);
-}
-
-// The first line: what follows are the ways that were tried.
-std::string first_line(const std::string& text) {
-  return text.substr(0, text.find('\n'));
+  text += fmt::format("{}: {} of {} cases can run on this machine\n", made.matrix, made.cases.size() - not_run.size(),
+                      made.cases.size());
+  if (common.json) {
+    const json all = {{"matrix", made.matrix}, {"cases", made.cases.size()}, {"not_run", not_run}};
+    text = all.dump(2, ' ', false, json::error_handler_t::replace) + "\n";
+  }
+  std::fputs(text.c_str(), stdout);
+  return not_run.empty() && !made.cases.empty() ? 0 : 4;
 }
 
 Result<int> plan(const MatrixOptions& options) {
   const matrix::Plan made = CHAMBER_TRY(plan_of(options));
+  if (options.check) return check_plan(made, options.common);
   const int shards = options.shards > 0 ? options.shards : matrix::shards_for(made, kShardSeconds, kMostShards);
   std::string text;
   if (options.format == "json" || options.common.json) {
@@ -221,10 +223,7 @@ Result<int> run(const MatrixOptions& options) {
   ForeseenPlatforms foreseen;
   if (options.runner.empty()) {
     // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
-    running.cannot = [&](const matrix::Case& test) -> std::optional<std::string> {
-      const auto carried = can_carry(test, catalogue, options.common, foreseen);
-      return carried ? std::nullopt : std::optional(first_line(carried.error().message()));
-    };
+    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, foreseen); };
   }
   running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
   running.interrupted = [] { return interrupted(); };
@@ -264,6 +263,13 @@ Result<int> merge(const MatrixOptions& options) {
 }
 
 }  // namespace
+
+Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name) {
+  MatrixOptions options;
+  options.matrix = name;
+  const matrix::Plan made = CHAMBER_TRY(whole_plan_of(options));
+  return extra_servers(made, CHAMBER_TRY(language::Catalogue::open()));
+}
 
 int matrix_plan_command(const MatrixOptions& options) {
   return finish(plan(options));

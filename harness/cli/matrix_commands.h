@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@ struct MatrixOptions {
   std::string matrix;            // a name below matrix/, a path to a .yaml file, or to a saved plan (.json)
   std::string format = "table";  // plan: table, json, github, gitlab
   int shards = 0;                // plan: how many jobs; 0: as many as the estimates ask for
+  bool check = false;            // plan: list the cases that cannot run on this machine instead
   std::string shard = "1/1";     // run
   std::string jobs = "auto";     // run
   std::filesystem::path out;
@@ -31,6 +33,9 @@ struct MatrixOptions {
 int matrix_plan_command(const MatrixOptions& options);
 int matrix_run_command(const MatrixOptions& options);
 int matrix_merge_command(const MatrixOptions& options);
+
+// The servers that the matrix needs beyond those of a plain `chamber servers get`: "prometheus", "vault@1.21.1".
+[[nodiscard]] Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name);
 
 struct GateOptions {
   CommonOptions common;

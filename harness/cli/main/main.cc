@@ -100,8 +100,9 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "render") return chamber::render_command(a.up.on, a.up.stack);
   if (name == "doctor") return doctor_command(a.common, a.doctor_on);
   if (name == "servers") {
+    a.servers_get.common = a.common;
     return app.get_subcommand("servers")->get_subcommands().empty() ? servers_command(a.common)
-                                                                    : servers_get_command(a.common, a.words);
+                                                                    : servers_get_command(a.servers_get);
   }
   if (name == "list") return list_command(a.common, a.kind, a.markdown);
   if (name == "describe") {

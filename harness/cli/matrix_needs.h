@@ -1,0 +1,23 @@
+// What the cases of a matrix need from a machine. Nothing is started to find that out.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "harness/session/cells.h"
+#include "harness/session/options.h"
+#include "matrix/plan.h"
+#include "scenarios/language/catalogue.h"
+
+namespace chamber {
+
+// Why `chamber run` would refuse the case on this machine, in one line; nothing when it would start.
+[[nodiscard]] std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
+                                                      const CommonOptions& common, ForeseenPlatforms& foreseen);
+
+// The optional servers and the specific versions that the plan's local cases need. Cases on Kubernetes use images.
+[[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,
+                                                          const language::Catalogue& catalogue);
+
+}  // namespace chamber
