@@ -42,6 +42,8 @@ jobs:
       # OWNER stands for where chamber is published.
       - &chamber
         uses: OWNER/chamber/ci/action@v0.3.0
+        with:
+          matrix: ${{ inputs.matrix }}
       - id: plan
         env:
           JOBS: ${{ inputs.jobs }}

@@ -5,6 +5,9 @@
 name: chamber
 description: Installs chamber and the servers that it brings up, and keeps those in the cache.
 inputs:
+  matrix:
+    description: Also get the optional servers and the versions that this matrix needs.
+    default: ''
   packages:
     description: Where the release's packages lie, when that is not the release itself.
     default: ''
@@ -33,8 +36,12 @@ runs:
         sha256sum --check <<<"$checksum"
         $as_root apt-get -q update
         $as_root apt-get -q -y --no-install-recommends install "./$package"
-        # Ubuntu 24.04 closes user namespaces to those who are not root. Where that stays so, `chamber run` says it.
-        $as_root sysctl -e kernel.apparmor_restrict_unprivileged_userns=0 || true
+        # Ubuntu 24.04 restricts user namespaces, and the package's AppArmor profile exempts chamber. A hosted runner is
+        # discarded after the job, so there the restriction is lifted as well. Other machines keep their settings.
+        if [ "${RUNNER_ENVIRONMENT:-}" = github-hosted ]; then
+          $as_root sysctl -e kernel.apparmor_restrict_unprivileged_userns=0 ||
+            echo "::warning::could not lift the restriction of user namespaces; run 'chamber doctor' if cells do not start"
+        fi
         echo "CHAMBER_CACHE=$HOME/.cache/chamber" >>"$GITHUB_ENV"
         # A checkout in a container belongs to another user, whose folder isn't taken unasked.
         if [ -d "$GITHUB_WORKSPACE/.chamber" ]; then
@@ -44,9 +51,13 @@ runs:
       uses: actions/cache/restore@v5
       with:
         path: ~/.cache/chamber
-        key: ${{ steps.install.outputs.package }}-${{ hashFiles('.chamber/servers.yaml') }}
-    - shell: bash
-      run: chamber servers get
+        key: ${{ steps.install.outputs.package }}-${{ inputs.matrix }}-${{ hashFiles('.chamber/**/*.yaml', '.chamber/**/*.yml') }}
+        restore-keys: ${{ steps.install.outputs.package }}-${{ inputs.matrix }}-
+    - id: servers
+      shell: bash
+      env:
+        MATRIX: ${{ inputs.matrix }}
+      run: chamber servers get ${MATRIX:+--for "$MATRIX"}
     # A cache never changes: it is saved when the servers are in it.
     - if: steps.cache.outputs.cache-hit != 'true'
       uses: actions/cache/save@v5

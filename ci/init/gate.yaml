@@ -4,8 +4,10 @@ name: release
 about: A version of our platform is released only when every line below says yes.
 rules:
   - {rule: required_cells}
-  - {rule: availability, at_least: 99.9%}
-  - {rule: latency, workload: vault.*, p99: 100ms}
+  # These SLOs are for normal operation. Other scenarios overload the platform or recover after their fault has ended, and
+  # have limits of their own.
+  - {rule: availability, cells: '*.steady-state', at_least: 99.9%}
+  - {rule: latency, cells: '*.steady-state', workload: vault.*, p99: 100ms}
   - {rule: outages}
   - {rule: bring_up, at_most: 30m}
   - {rule: flakes, at_most: 2%}

@@ -42,7 +42,7 @@ chamber:
     key: {prefix: chamber, files: [.chamber/servers.yaml]}
     paths: [.cache/chamber]
   script:
-    - chamber servers get
+    - chamber servers get --for "$CHAMBER_MATRIX"
     # One cell at a time, for they judge latency. What they came to is told by the merge; a job without a result has failed.
     - folder=results/shard-$CI_NODE_INDEX
     - >-

@@ -1,9 +1,15 @@
 # yaml-language-server: $schema=../../../harness/schemas/matrix.json
-# What a release is held to by gate.yaml.
+# What a release is held to by gate.yaml. `chamber matrix plan release --check` lists the cases that a machine cannot run.
 name: release
-about: Every scenario, ours and chamber's, on the whole platform.
+about: Our scenarios and the built-in ones that suit a hosted runner, on the whole platform.
 axes:
   environment: [production]
   configuration: [complete]
   scenario: ['*']
+exclude:
+  - {scenario: defects/*, because: "they reproduce known upstream defects, which the gate refuses without a waiver"}
+  - {scenario: track-record/*, because: "they reproduce upstream bugs of particular releases"}
+  - {scenario: deployment/*, because: "they upgrade between fixed versions; extend one in ours/ with the versions that we run"}
+  - {scenario: seal/kms-*, because: "their KMS is an emulator, which the gate's rule real_engines refuses"}
+  - {scenario: failover/postgres-killed-for-memory, because: "it needs root, and jobs on hosted runners are not root"}
 run: {retries: 1}
