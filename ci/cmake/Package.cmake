@@ -7,6 +7,13 @@ install(DIRECTORY "${CMAKE_BINARY_DIR}/bundle/servers/standin" "${CMAKE_BINARY_D
 set(CPACK_PACKAGE_NAME chamber-harness)
 install(FILES ci/copyright DESTINATION "share/doc/${CPACK_PACKAGE_NAME}" ${PACKAGE_ONLY})
 install(DIRECTORY "${CMAKE_BINARY_DIR}/bundle/licences" DESTINATION "share/doc/${CPACK_PACKAGE_NAME}" ${PACKAGE_ONLY})
+# postinst copies the AppArmor profile to /etc/apparmor.d where the parser supports it.
+install(FILES ci/debian/apparmor-profile DESTINATION "${CHAMBER_SHARE}" ${PACKAGE_ONLY})
+set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
+  "${PROJECT_SOURCE_DIR}/ci/debian/postinst" "${PROJECT_SOURCE_DIR}/ci/debian/postrm")
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION TRUE)
+add_test(NAME package.maintainer_scripts COMMAND "${PROJECT_SOURCE_DIR}/ci/debian/test")
+set_tests_properties(package.maintainer_scripts PROPERTIES LABELS unit TIMEOUT 60)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_INSTALL_CMAKE_PROJECTS
