@@ -1,4 +1,5 @@
 // `chamber chaos` and `chamber replay`.
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -11,6 +12,7 @@
 #include "harness/document/parse.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
+#include "harness/session/machine_limits.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/progress.h"
 #include "harness/session/typed.h"
@@ -110,6 +112,15 @@ std::string command_line(const ChaosOptions& options, std::uint64_t seed) {
   return text + set_arguments(options.overrides);
 }
 
+// On standard error, also with --json and --plan-only. One line for each reason.
+void report_omitted(const std::map<std::string, std::string>& reason_of_kind) {
+  std::map<std::string, std::vector<std::string>> kinds_of_reason;
+  for (const auto& [fault_kind, reason] : reason_of_kind) kinds_of_reason[reason].push_back(fault_kind);
+  for (const auto& [reason, kinds] : kinds_of_reason) {
+    std::fputs(fmt::format("omitted on this machine: {}: {}\n", fmt::join(kinds, ", "), reason).c_str(), stderr);
+  }
+}
+
 Result<int> chaos(const ChaosOptions& options) {
   CHAMBER_CHECK(require_substrate(options.on));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
@@ -121,18 +132,19 @@ Result<int> chaos(const ChaosOptions& options) {
                            .overrides = options.overrides};
   if (!options.base.empty()) request.base = options.base;
   const Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
-  const ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
+  ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
+  const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, limits_of_this_machine(request.on)));
+  report_omitted(omitted);
   if (options.plan_only) {
     std::fputs(
         options.common.json ? (language::to_json(made.plan).dump(2) + "\n").c_str() : describe(made.schedule).c_str(),
         stdout);
     return 0;
   }
-  const PlanRun run{.common = options.common,
-                    .plan = made.plan,
-                    .command = command_line(options, seed),
-                    .out = options.out,
-                    .on = options.on};
+  PlanRun run = run_of(options, made.plan,
+                       options.out.empty() ? new_run_path(options.common.runs, *made.plan.name) : options.out);
+  // On another machine the seed would bring the omitted faults back. A replay has exactly this plan everywhere.
+  if (omitted.empty()) run.command = command_line(options, seed);
   const auto end = [&] {
     Progress progress(style_of(options.common));
     progress.line(fmt::format("seed {}: {} faults, {} quiet periods", seed, made.schedule.faults.size(),

@@ -1,90 +1,95 @@
-// `chamber doctor`: what this machine offers, by trying it, and the command that mends what it lacks.
+// `chamber doctor`: what this machine offers, by trying it, and how to fix what it lacks.
 #include <fcntl.h>
 #include <linux/capability.h>
 #include <sys/statvfs.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
-#include <array>
 #include <cstdio>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "fixtures/kind/cluster.h"
 #include "fixtures/kind/packet_holder.h"
 #include "fixtures/servers/table.h"
+#include "harness/base/proc.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/doctor_of_platform.h"
-#include "harness/disk/disk.h"
-#include "harness/net/wire/device.h"
 #include "harness/process/isolation.h"
+#include "harness/process/start_diagnosis.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
+#include "harness/session/machine_limits.h"
 
 namespace chamber {
 namespace {
 
 namespace fs = std::filesystem;
 
+enum class Health {
+  kOk,
+  kLimited,  // local runs work, but something optional does not
+  kBad,      // exit code 3
+};
+
 struct Diagnosis {
   std::string what;
-  bool good;
+  Health health;
   std::string text;
-  std::string mend;  // a command, or empty
+  std::string mend;  // the fix, or empty
 };
+
+// From a message that may end with a fix, as `chamber run` would print it.
+Diagnosis diagnosis_from(const std::string& what, Health health, const std::string& message) {
+  const std::size_t fix = message.find(kFixFollows);
+  if (fix == std::string::npos) return {what, health, message, ""};
+  return {what, health, message.substr(0, fix), message.substr(fix + kFixFollows.size())};
+}
 
 // By making a cell's process 1 and ending it again.
 Diagnosis try_namespaces(const CommonOptions& options) {
   auto visible = visible_paths(options.servers);
-  if (!visible) return {"namespaces", false, visible.error().message(), ""};
+  if (!visible) return {"namespaces", Health::kBad, visible.error().message(), ""};
   auto cell = start_local_cell({.folder = new_run_path(options.runs, "doctor"), .keep_visible = std::move(*visible)});
-  const std::string how = std::string(to_string(privilege()));
-  if (!cell) {
-    return {"namespaces", false, cell.error().message(),
-            privilege() == Privilege::kRoot ? ""
-                                            : "sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 "
-                                              "kernel.unprivileged_userns_clone=1 user.max_user_namespaces=15000"};
-  }
+  if (!cell) return diagnosis_from("namespaces", Health::kBad, cell.error().message());
   const fs::path folder = (*cell)->folder().path();
   const auto closed = (*cell)->close();
   std::error_code ignored;  // a folder that stays is told by the next line of this report's user, not by a failure
   fs::remove_all(folder, ignored);
-  if (!closed) return {"namespaces", false, closed.error().message(), ""};
-  return {"namespaces", true, "cells can be made, as " + how, ""};
+  if (!closed) return {"namespaces", Health::kBad, closed.error().message(), ""};
+  return {"namespaces", Health::kOk, fmt::format("cells can be made, as {}", to_string(privilege())), ""};
 }
 
 // Containers are often without it, and root alone is not enough.
 Diagnosis look_at_rights() {
-  constexpr unsigned kBits = 32;
-  __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
-  std::array<__user_cap_data_struct, 2> sets{};
-  const bool known = syscall(SYS_capget, &header, sets.data()) == 0;
-  const bool may = known && ((sets.at(CAP_SYS_PTRACE / kBits).effective >> (CAP_SYS_PTRACE % kBits)) & 1U) != 0;
-  if (may || privilege() != Privilege::kRoot) return {"rights", true, "processes of a cell can be looked into", ""};
-  return {"rights", false, "SYS_PTRACE is missing: what the processes of a cell wait for can't be seen",
+  if (has_capability(CAP_SYS_PTRACE) || privilege() != Privilege::kRoot) {
+    return {"rights", Health::kOk, "processes of a cell can be looked into", ""};
+  }
+  return {"rights", Health::kBad, "SYS_PTRACE is missing: what the processes of a cell wait for can't be seen",
           "start the container with --cap-add SYS_PTRACE"};
 }
 
 Diagnosis try_tap() {
-  const auto usable = tap_usable();
-  if (usable) return {"wire", true, "TAP devices", ""};
-  return {"wire", true, "veth pairs with packet sockets, which are slower: " + usable.error().message(),
-          "sudo chmod 0666 /dev/net/tun"};
+  constexpr const char* kTun = "/dev/net/tun";
+  const Fd device(open(kTun, O_RDWR | O_CLOEXEC));
+  const int why = errno;
+  if (device.valid()) return {"wire", Health::kOk, "TAP devices", ""};
+  return {"wire", Health::kLimited,
+          fmt::format("veth pairs with packet sockets, which are slower: opening {}: {}", kTun, errno_text(why)),
+          device_fix(kTun, "tun", why, runs_in_container())};
 }
 
-// A machine without it is no bad one: scenarios in which a host loses its power are not run there.
-Diagnosis try_disks() {
-  const auto possible = disks_possible();
-  if (possible) return {"power loss", true, "disks that forget what was not synced can be mounted", ""};
-  return {"power loss", true, "scenarios with the fault lose_power are not run: " + possible.error().message(), ""};
+Diagnosis try_fault(const std::string& what, const char* fault_kind, const char* faults) {
+  const std::string why_not = why_machine_cannot(kLocal, fault_kind);
+  if (why_not.empty()) return {what, Health::kOk, fmt::format("{} can be injected", faults), ""};
+  return diagnosis_from(what, Health::kLimited, fmt::format("scenarios with {} are not run: {}", faults, why_not));
 }
 
 Diagnosis look_at_memory() {
   constexpr double kNeeded = 2.5;  // GiB: what the production stack takes, with room
-  const double free =
-      static_cast<double>(sysconf(_SC_AVPHYS_PAGES)) * static_cast<double>(sysconf(_SC_PAGESIZE)) / (1U << 30U);
-  return {"memory", free >= kNeeded,
-          fmt::format("{:.1f} GiB free; a production cell takes about {} GiB", free, kNeeded), ""};
+  const double available = machine_memory_mib("MemAvailable") / 1024;
+  const bool enough = available >= kNeeded;
+  return {"memory", enough ? Health::kOk : Health::kBad,
+          fmt::format("{:.1f} GiB available; a production cell takes about {} GiB", available, kNeeded),
+          enough ? "" : "stop other programs, or use a smaller stack: --set stack.profile=minimal"};
 }
 
 Diagnosis look_at_disk(const CommonOptions& options) {
@@ -92,9 +97,10 @@ Diagnosis look_at_disk(const CommonOptions& options) {
   fs::path place = options.runs;
   while (!fs::exists(place) && place.has_relative_path()) place = place.parent_path();
   if (statvfs(place.c_str(), &facts) != 0)
-    return {"disk", false, fmt::format("{}: {}", place.string(), errno_text(errno)), ""};
+    return {"disk", Health::kBad, fmt::format("{}: {}", place.string(), errno_text(errno)), ""};
   const double free = static_cast<double>(facts.f_bavail) * static_cast<double>(facts.f_frsize) / (1U << 30U);
-  return {"disk", free >= 1, fmt::format("{:.1f} GiB free in {}", free, place.string()), ""};
+  return {"disk", free >= 1 ? Health::kOk : Health::kBad, fmt::format("{:.1f} GiB free in {}", free, place.string()),
+          ""};
 }
 
 std::vector<Diagnosis> look_at_servers(const std::vector<servers::ServerState>& states) {
@@ -103,15 +109,15 @@ std::vector<Diagnosis> look_at_servers(const std::vector<servers::ServerState>& 
     const std::string name = "server " + state.entry->name;
     const std::string get = "chamber servers get " + state.entry->name;
     if (state.found) {
-      findings.push_back({name, true, state.found->version + " from " + state.found->source, ""});
+      findings.push_back({name, Health::kOk, state.found->version + " from " + state.found->source, ""});
     } else if (const servers::Server* other = servers::stand_in_of(state, states)) {
       const std::string& why = state.found.error().message();
-      findings.push_back({name, true,
+      findings.push_back({name, Health::kLimited,
                           fmt::format("missing: {} takes its place, and every report says so ({})", other->name,
                                       why.substr(0, why.find('\n'))),
                           get});
     } else if (!state.entry->on_request) {
-      findings.push_back({name, false, "missing", get});
+      findings.push_back({name, Health::kBad, "missing", get});
     }
   }
   return findings;
@@ -121,7 +127,13 @@ std::vector<Diagnosis> look_at_servers(const std::vector<servers::ServerState>& 
 std::vector<Diagnosis> look_at_kind() {
   std::vector<Diagnosis> findings;
   const auto add = [&](const std::string& what, const Result<void>& outcome, const std::string& good) {
-    findings.push_back({"kind: " + what, true, outcome ? good : "not usable: " + outcome.error().message(), ""});
+    if (outcome) {
+      findings.push_back({"kind: " + what, Health::kOk, good, ""});
+      return;
+    }
+    const std::string& why = outcome.error().message();
+    findings.push_back(
+        diagnosis_from("kind: " + what, Health::kLimited, why.starts_with("not tried") ? why : "not usable: " + why));
   };
   const auto docker = kind::Docker::find();
   std::string version;
@@ -137,12 +149,23 @@ std::vector<Diagnosis> look_at_kind() {
   return findings;
 }
 
+const char* label_of(Health health) {
+  if (health == Health::kOk) return "ok";
+  return health == Health::kLimited ? "warn" : "BAD";
+}
+
 }  // namespace
 
 int doctor_command(const CommonOptions& options, const std::string& on) {
   if (!on.empty()) return doctor_of_platform(options, on);
-  std::vector<Diagnosis> findings{try_namespaces(options), look_at_rights(),     try_tap(), try_disks(),
-                                  look_at_memory(),        look_at_disk(options)};
+  std::vector<Diagnosis> findings{try_namespaces(options),
+                                  look_at_rights(),
+                                  try_tap(),
+                                  try_fault("power loss", "lose_power", "disk faults"),
+                                  try_fault("memory limit", "limit_memory", "limit_memory"),
+                                  try_fault("clock skew", "skew_clock", "skew_clock"),
+                                  look_at_memory(),
+                                  look_at_disk(options)};
   const auto catalogue = servers::Catalogue::open();
   if (!catalogue) return report_error(catalogue.error());
   servers::Surroundings surroundings = servers::Surroundings::of_process();
@@ -154,11 +177,16 @@ int doctor_command(const CommonOptions& options, const std::string& on) {
   bool all_good = true;
   nlohmann::json list = nlohmann::json::array();
   for (const Diagnosis& finding : findings) {
-    all_good &= finding.good;
-    list.push_back({{"what", finding.what}, {"good", finding.good}, {"text", finding.text}, {"mend", finding.mend}});
+    const bool good = finding.health != Health::kBad;
+    all_good &= good;
+    list.push_back({{"what", finding.what},
+                    {"good", good},
+                    {"status", label_of(finding.health)},
+                    {"text", finding.text},
+                    {"mend", finding.mend}});
     if (options.json) continue;
-    std::fputs(fmt::format("{:4} {:24} {}\n", finding.good ? "ok" : "BAD", finding.what, finding.text).c_str(), stdout);
-    if (!finding.mend.empty()) std::fputs(fmt::format("     {:24} to mend it: {}\n", "", finding.mend).c_str(), stdout);
+    std::fputs(fmt::format("{:4} {:24} {}\n", label_of(finding.health), finding.what, finding.text).c_str(), stdout);
+    if (!finding.mend.empty()) std::fputs(fmt::format("     {:24} to fix it: {}\n", "", finding.mend).c_str(), stdout);
   }
   if (options.json) std::puts(list.dump(2).c_str());
   return all_good ? 0 : 3;

@@ -13,6 +13,7 @@
 #include "harness/base/log.h"
 #include "harness/disk/file_content.h"
 #include "harness/disk/fuse_session.h"
+#include "harness/process/start_diagnosis.h"
 
 namespace chamber {
 namespace {
@@ -25,9 +26,8 @@ Result<Fd> open_device() {
   Fd device(open(kDevice, O_RDWR | O_CLOEXEC));
   if (device.valid()) return device;
   const int why = errno;
-  const char* const mend = why == EACCES || why == EPERM ? "sudo chmod 0666 /dev/fuse" : "sudo modprobe fuse";
-  return fail(ErrorKind::kHarness, "a disk that can lose power needs {}: {}; to mend it: {}", kDevice, errno_text(why),
-              mend);
+  return fail(ErrorKind::kHarness, "disk faults need {}: {}{}{}", kDevice, errno_text(why), kFixFollows,
+              device_fix(kDevice, "fuse", why, runs_in_container()));
 }
 
 class MountedDisk final : public Disk {

@@ -21,6 +21,7 @@
 
 #include "harness/base/home.h"
 #include "harness/process/reaper.h"
+#include "harness/process/start_diagnosis.h"
 
 namespace chamber {
 namespace {
@@ -31,10 +32,35 @@ constexpr uid_t kServiceUid = 64250;  // in no distribution's ranges for users, 
 constexpr std::array kOwnTrees{"proc", "tmp", "etc", "cell", "node"};
 constexpr std::array kOwnEtcFiles{"hosts", "hostname", "passwd", "group", "nsswitch.conf", "resolv.conf"};
 
+// The privileged step that failed in process 1, for the diagnosis. It goes to the parent in front of the message.
+struct RefusedStep {
+  StartStep step = StartStep::kOtherPrivileged;
+  int error_number = 0;  // 0: something else failed
+};
+
+RefusedStep& refused_step() {
+  thread_local RefusedStep last;
+  return last;
+}
+
+tl::unexpected<Error> refused(StartStep step, int error_number, const std::string& doing) {
+  refused_step() = {step, error_number};
+  return fail_errno(error_number, "{}", doing);
+}
+
+tl::unexpected<Error> start_failure(const RefusedStep& refusal, const std::string& message) {
+  const std::string diagnosis = diagnose_start(refusal.step, refusal.error_number, NamespaceFacts::read());
+  if (diagnosis.empty()) return fail(ErrorKind::kHarness, "{}", message);
+  return fail(ErrorKind::kHarness, "a cell cannot start ({}): {}", message, diagnosis);
+}
+
 Result<void> mount_at(const char* source, const fs::path& target, const char* type, unsigned long flags,
                       const char* data = nullptr) {
-  if (mount(source, target.c_str(), type, flags, data) != 0) return fail_errno(errno, "mounting {}", target.string());
-  return {};
+  if (mount(source, target.c_str(), type, flags, data) == 0) return {};
+  const int why = errno;
+  StartStep step = target == "/" ? StartStep::kFirstMount : StartStep::kOtherPrivileged;
+  if (type != nullptr && std::string_view(type) == "proc") step = StartStep::kMountProc;
+  return refused(step, why, "mounting " + target.string());
 }
 
 Result<void> make_folder(const fs::path& path) {
@@ -133,7 +159,7 @@ Result<void> build_root(const IsolationOptions& options) {
   const fs::path new_root = "/new-root";
   CHAMBER_CHECK(make_folder("/tmp/old-root"));
   CHAMBER_CHECK(make_folder("/tmp/new-root"));
-  if (syscall(SYS_pivot_root, "/tmp", "/tmp/old-root") != 0) return fail_errno(errno, "pivot_root");
+  if (syscall(SYS_pivot_root, "/tmp", "/tmp/old-root") != 0) return refused(StartStep::kPivotRoot, errno, "pivot_root");
   if (chdir("/") != 0) return fail_errno(errno, "entering the new root");
   CHAMBER_CHECK(mount_at("tmpfs", new_root, "tmpfs", MS_NODEV, "mode=0755"));
   for (const auto& entry : fs::directory_iterator(old_root)) {
@@ -154,7 +180,8 @@ Result<void> build_root(const IsolationOptions& options) {
   CHAMBER_CHECK(show(keep_visible, old_root, new_root));
   CHAMBER_CHECK(mount_at("proc", new_root / "proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC));
   CHAMBER_CHECK(make_folder(new_root / "cell/old-root"));
-  if (syscall(SYS_pivot_root, "/new-root", "/new-root/cell/old-root") != 0) return fail_errno(errno, "pivot_root");
+  if (syscall(SYS_pivot_root, "/new-root", "/new-root/cell/old-root") != 0)
+    return refused(StartStep::kPivotRoot, errno, "pivot_root");
   if (chdir("/") != 0) return fail_errno(errno, "entering the new root");
   if (umount2("/cell/old-root", MNT_DETACH) != 0) return fail_errno(errno, "letting the old root go");
   fs::remove("/cell/old-root");
@@ -167,7 +194,10 @@ Result<void> raise_loopback() {
   ifreq request{};
   std::strncpy(request.ifr_name, "lo", IFNAMSIZ - 1);
   request.ifr_flags = IFF_UP | IFF_RUNNING;
-  if (ioctl(socket_fd.get(), SIOCSIFFLAGS, &request) != 0) return fail_errno(errno, "raising the loopback interface");
+  if (ioctl(socket_fd.get(), SIOCSIFFLAGS, &request) != 0) {
+    const int why = errno;
+    return refused(StartStep::kOtherPrivileged, why, "raising the loopback interface");
+  }
   return {};
 }
 
@@ -192,7 +222,7 @@ Result<void> set_up_inside(const IsolationOptions& options, int may_go_on) {
   if (options.die_with_parent && prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) return fail_errno(errno, "PR_SET_PDEATHSIG");
   if (setsid() < 0) return fail_errno(errno, "setsid");
   CHAMBER_CHECK(build_root(options));
-  if (sethostname("harness", 7) != 0) return fail_errno(errno, "sethostname");
+  if (sethostname("harness", 7) != 0) return refused(StartStep::kOtherPrivileged, errno, "sethostname");
   CHAMBER_CHECK(raise_loopback());
   if (getuid() != 0) CHAMBER_CHECK(keep_capabilities());
   for (const int fd : options.inherited) {
@@ -201,9 +231,10 @@ Result<void> set_up_inside(const IsolationOptions& options, int may_go_on) {
   return {};
 }
 
-// Runs in process 1 before it executes itself again. Tells a failure through `failure_pipe` as text.
+// Runs in process 1 before it executes itself again. Tells a failure through `failure_pipe` as a RefusedStep and text.
 [[noreturn]] void inside(const IsolationOptions& options, int program, int may_go_on, int failure_pipe) {
   Error problem(ErrorKind::kHarness, "");
+  refused_step() = {};
   try {
     // In a cell neither the program's own place nor the folder that it was started in says where they are.
     ::setenv("CHAMBER_HOME", home_folder().c_str(), 1);
@@ -223,16 +254,25 @@ Result<void> set_up_inside(const IsolationOptions& options, int may_go_on) {
   } catch (const std::exception& thrown) {
     problem = Error(ErrorKind::kHarness, thrown.what());
   }
-  [[maybe_unused]] const auto written = write(failure_pipe, problem.message().data(), problem.message().size());
+  const std::string report =
+      std::string(reinterpret_cast<const char*>(&refused_step()), sizeof(RefusedStep)) + problem.message();
+  [[maybe_unused]] const auto written = write(failure_pipe, report.data(), report.size());
   _exit(3);
 }
 
 Result<void> map_user(pid_t pid) {
-  const fs::path folder = fmt::format("/proc/{}", pid);
   // Groups can't be changed inside an unprivileged user namespace: user_namespaces(7), CVE-2014-8989.
-  CHAMBER_CHECK(write_text(folder / "setgroups", "deny"));
-  CHAMBER_CHECK(write_text(folder / "uid_map", fmt::format("{0} {0} 1", getuid())));
-  return write_text(folder / "gid_map", fmt::format("{0} {0} 1", getgid()));
+  for (const auto& [name, text] : {std::pair<const char*, std::string>("setgroups", "deny"),
+                                   {"uid_map", fmt::format("{0} {0} 1", getuid())},
+                                   {"gid_map", fmt::format("{0} {0} 1", getgid())}}) {
+    const std::string path = fmt::format("/proc/{}/{}", pid, name);
+    const Fd file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
+    if (file.valid() && write(file.get(), text.data(), text.size()) == static_cast<ssize_t>(text.size())) continue;
+    const int why = errno;
+    return start_failure({StartStep::kMapUser, why},
+                         fmt::format("mapping the user into the cell: writing {}: {}", path, errno_text(why)));
+  }
+  return {};
 }
 
 std::string read_all(int fd) {
@@ -274,26 +314,28 @@ Result<Process> start_isolated(const IsolationOptions& options) {
   unsigned long namespaces = CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC;
   if (privilege() == Privilege::kUserNamespace) namespaces |= CLONE_NEWUSER;
   auto state = std::make_shared<Process::State>();
+  int clone_error = 0;
   // By clone(2) the C library's fork handlers don't run, so the child may do little before exec.
   const auto start = [&] {
     const auto pid = static_cast<pid_t>(syscall(SYS_clone, namespaces | SIGCHLD, 0, 0, 0, 0));
+    if (pid < 0) clone_error = errno;
     if (pid != 0) return pid;
     go_write.reset();  // or the read below would not end when the parent dies
     inside(options, program.get(), go_read.get(), failure_write.get());
   };
-  CHAMBER_CHECK(reaper().start_child(state, start).context("making the cell's namespaces"));
-  failure_write.reset();
-  if ((namespaces & CLONE_NEWUSER) != 0) {
-    const Result<void> mapped = map_user(state->pid);
-    if (!mapped) {
-      go_write.reset();
-      return tl::unexpected(mapped.error().context("mapping the user into the cell"));
-    }
+  if (!reaper().start_child(state, start)) {
+    return start_failure({StartStep::kCreateNamespaces, clone_error},
+                         "making the cell's namespaces: " + errno_text(clone_error));
   }
+  failure_write.reset();
+  if ((namespaces & CLONE_NEWUSER) != 0) CHAMBER_CHECK(map_user(state->pid));
   if (write(go_write.get(), "g", 1) != 1) return fail_errno(errno, "starting process 1 of the cell");
-  const std::string problem = read_all(failure_read.get());
-  if (!problem.empty()) return fail(ErrorKind::kHarness, "setting up process 1 of the cell: {}", problem);
-  return Process(std::move(state));
+  const std::string report = read_all(failure_read.get());
+  if (report.empty()) return Process(std::move(state));
+  RefusedStep refusal;
+  const std::size_t head = std::min(sizeof refusal, report.size());
+  std::memcpy(static_cast<void*>(&refusal), report.data(), head);
+  return start_failure(refusal, "setting up process 1 of the cell: " + report.substr(head));
 }
 
 Result<void> write_hosts(const std::vector<std::pair<std::string, std::string>>& address_and_name) {

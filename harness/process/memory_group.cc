@@ -11,6 +11,8 @@
 
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
+#include "harness/base/proc.h"
+#include "harness/process/cgroup_support.h"
 
 namespace chamber {
 namespace {
@@ -47,13 +49,24 @@ Result<void> put(const fs::path& path, const std::string& text) {
   return fail_errno(errno, "writing {} to {}", text, path.string());
 }
 
+bool has_swap() {
+  return machine_memory_mib("SwapTotal") > 0;
+}
+
+// cgroup v1 with swap accounting limits memory and swap together. That limit may never be below the memory limit.
+constexpr const char* kWithSwapLimit = "memory.memsw.limit_in_bytes";
+
+Result<void> set_memory_limit(const fs::path& group, const std::string& bytes) {
+  const bool with_swap = fs::exists(group / kWithSwapLimit);
+  if (with_swap) CHAMBER_CHECK(put(group / kWithSwapLimit, hierarchy().unlimited));
+  CHAMBER_CHECK(put(group / hierarchy().limit, bytes));
+  return with_swap ? put(group / kWithSwapLimit, bytes) : Result<void>();
+}
+
 }  // namespace
 
 Result<void> memory_groups_possible() {
-  const Hierarchy& groups = hierarchy();
-  if (access(groups.root.c_str(), W_OK) == 0) return {};
-  return fail(ErrorKind::kHarness, "a limit of memory takes a control group, which only root makes ({}: {})",
-              groups.root.string(), errno_text(errno));
+  return check_memory_controller(hierarchy().root, has_swap());
 }
 
 Result<void> remove_memory_group(const std::string& name) {
@@ -69,9 +82,9 @@ Result<std::unique_ptr<MemoryGroup>> MemoryGroup::create(const std::string& name
   CHAMBER_CHECK(memory_groups_possible());
   std::unique_ptr<MemoryGroup> made(new MemoryGroup(hierarchy().root / name));
   if (mkdir(made->folder_.c_str(), 0755) != 0) return fail_errno(errno, "making {}", made->folder_.string());
-  if (!fs::exists(made->folder_ / hierarchy().limit)) {
+  if (const auto forbidden = forbid_swap(made->folder_, has_swap()); !forbidden) {
     rmdir(made->folder_.c_str());
-    return fail(ErrorKind::kHarness, "the control groups below {} have no memory to limit", hierarchy().root.string());
+    return tl::unexpected(forbidden.error());
   }
   const fs::path door = made->folder_ / "cgroup.procs";
   made->door_ = Fd(open(door.c_str(), O_WRONLY | O_CLOEXEC));
@@ -90,11 +103,13 @@ Result<std::uint64_t> MemoryGroup::ended() const {
 
 Result<void> MemoryGroup::limit(std::uint64_t more, Duration time_to_live) {
   timer_ = {};
-  const std::uint64_t used = std::stoull(CHAMBER_TRY(text_of(folder_ / hierarchy().used)));
-  CHAMBER_CHECK(put(folder_ / hierarchy().limit, std::to_string(used + more)));
+  const fs::path with_swap = folder_ / "memory.memsw.usage_in_bytes";
+  const std::uint64_t used =
+      std::stoull(CHAMBER_TRY(text_of(fs::exists(with_swap) ? with_swap : folder_ / hierarchy().used)));
+  CHAMBER_CHECK(set_memory_limit(folder_, std::to_string(used + more)));
   timer_ = std::jthread([this, until = now() + time_to_live](const std::stop_token& stop) {
     if (!sleep_until(until, stop)) return;
-    const auto freed = put(folder_ / hierarchy().limit, hierarchy().unlimited);
+    const auto freed = set_memory_limit(folder_, hierarchy().unlimited);
     if (!freed) log::warn("{}", freed.error().message());
   });
   return {};
@@ -102,7 +117,7 @@ Result<void> MemoryGroup::limit(std::uint64_t more, Duration time_to_live) {
 
 Result<void> MemoryGroup::free() {
   timer_ = {};  // asks it to stop, and waits for it
-  return put(folder_ / hierarchy().limit, hierarchy().unlimited);
+  return set_memory_limit(folder_, hierarchy().unlimited);
 }
 
 }  // namespace chamber

@@ -1,6 +1,8 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <fstream>
+
 #include "harness/base/eventually.h"
 #include "harness/base/test_capability.h"
 #include "harness/base/test_deadline.h"
@@ -48,6 +50,29 @@ TEST_F(MemoryGroupTest, TheKernelEndsWhoTakesMoreThanThereIs) {
   EXPECT_GE(*group_->ended(), 1U);
   ASSERT_TRUE(group_->free());
   EXPECT_EQ(keeping(32), "exit code 0");
+}
+
+TEST_F(MemoryGroupTest, SwapIsNoWayAroundTheLimit) {
+  const auto value_in = [](const std::string& path) {
+    std::string value;
+    std::ifstream(path) >> value;
+    return value;
+  };
+  // Lowered and raised: cgroup v1 refuses a memory limit above the one for memory and swap.
+  for (const std::uint64_t more : {16 * kMiB, 8 * kMiB, 32 * kMiB}) {
+    ASSERT_TRUE(group_->limit(more, std::chrono::seconds(60)));
+  }
+  const std::string version_1 = "/sys/fs/cgroup/memory/" + name_ + "/memory.";
+  if (value_in(version_1 + "limit_in_bytes").empty()) {
+    const std::string swap = value_in("/sys/fs/cgroup/" + name_ + "/memory.swap.max");
+    if (swap.empty()) GTEST_SKIP() << "this kernel has no swap accounting";
+    EXPECT_EQ(swap, "0");
+    return;
+  }
+  EXPECT_EQ(value_in(version_1 + "swappiness"), "0");
+  if (const std::string with_swap = value_in(version_1 + "memsw.limit_in_bytes"); !with_swap.empty()) {
+    EXPECT_EQ(with_swap, value_in(version_1 + "limit_in_bytes"));
+  }
 }
 
 TEST_F(MemoryGroupTest, ALimitEndsByItself) {

@@ -7,8 +7,9 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <fstream>
 #include <nlohmann/json.hpp>
+
+#include "harness/process/ledger.h"
 
 namespace chamber {
 namespace {
@@ -28,36 +29,6 @@ Result<void> append(const fs::path& folder, const json& entry) {
     return fail_errno(errno, "writing {}", path.string());
   }
   return {};
-}
-
-struct Ledger {
-  bool closed = false;
-  std::vector<std::string> made;
-  std::vector<OutsideThing> outside;
-};
-
-// A name in a ledger may only lead below its own folder: a damaged or forged ledger must not delete anything else.
-bool stays_below(const std::string& name) {
-  const fs::path path(name);
-  return !name.empty() && path.is_relative() && std::find(path.begin(), path.end(), "..") == path.end();
-}
-
-Ledger read_ledger(const fs::path& folder) {
-  Ledger ledger;
-  std::ifstream file(folder / kLedger);
-  std::string line;
-  while (std::getline(file, line)) {
-    const json entry = json::parse(line, nullptr, false);
-    if (!entry.is_object()) continue;
-    if (entry.value("closed", false)) ledger.closed = true;
-    if (entry.contains("make") && entry["make"].is_string() && stays_below(entry["make"].get<std::string>())) {
-      ledger.made.push_back(entry["make"]);
-    }
-    if (entry.contains("outside") && entry["outside"].is_object()) {
-      ledger.outside.push_back({entry["outside"].value("what", ""), entry["outside"].value("name", "")});
-    }
-  }
-  return ledger;
 }
 
 // What lies outside goes first: it may still be writing into the folder.

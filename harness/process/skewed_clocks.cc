@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <linux/capability.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include <charconv>
 #include <cstdint>
 #include <cstring>
+#include <fstream>
 #include <optional>
 #include <string>
 #include <utility>
@@ -18,6 +20,7 @@
 #include "harness/base/fd.h"
 #include "harness/base/log.h"
 #include "harness/base/proc.h"
+#include "harness/process/start_diagnosis.h"
 
 #ifdef __x86_64__
 // Copied as it is into the processes, so that it refers to nothing outside of itself. System calls: clock_gettime 228,
@@ -190,7 +193,7 @@ Result<Patch> make_patch() {
 }
 #else
 Result<Patch> make_patch() {
-  return fail(ErrorKind::kHarness, "clocks can be skewed on x86-64 alone");
+  return fail(ErrorKind::kHarness, "clocks can be skewed only on x86-64");
 }
 #endif
 
@@ -262,6 +265,29 @@ Result<bool> unskew(pid_t process, const Patch& patch) {
 }
 
 }  // namespace
+
+Result<void> clocks_can_be_skewed() {
+  if (!patch()) return tl::unexpected(patch().error());
+  // Root runs the servers as another user.
+  if (geteuid() == 0 && !has_capability(CAP_SYS_PTRACE)) {
+    return fail(ErrorKind::kHarness,
+                "skewing a clock needs the capability SYS_PTRACE{}start the container with --cap-add SYS_PTRACE",
+                kFixFollows);
+  }
+  int scope = 0;
+  if (std::ifstream yama("/proc/sys/kernel/yama/ptrace_scope"); yama >> scope && scope == 3) {
+    return fail(ErrorKind::kHarness,
+                "kernel.yama.ptrace_scope = 3 forbids writing into a process{}boot with a lower value", kFixFollows);
+  }
+  // Writes a zero over a zero, in the unused end of this process's own vDSO.
+  const std::optional<Mapping> own = kernel_functions(getpid());
+  if (!own || !Memory(getpid()).write(own->begin + patch()->code_at, std::string_view("\0", 1))) {
+    return fail(ErrorKind::kHarness,
+                "the kernel forbids writing into a process's code{}boot with proc_mem.force_override=always",
+                kFixFollows);
+  }
+  return {};
+}
 
 Result<std::unique_ptr<SkewedClocks>> SkewedClocks::start(Processes processes, Offset offset, Duration time_to_live) {
   if (!patch()) return tl::unexpected(patch().error());

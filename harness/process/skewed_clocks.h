@@ -15,6 +15,9 @@
 
 namespace chamber {
 
+// kHarness with the reason where this machine, or this process, cannot skew clocks.
+Result<void> clocks_can_be_skewed();
+
 // One thread may use it.
 class SkewedClocks {
  public:

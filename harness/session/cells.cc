@@ -4,17 +4,15 @@
 #include <functional>
 
 #include "fixtures/kind/cluster.h"
-#include "fixtures/kind/packet_holder.h"
 #include "fixtures/kubernetes/platform_file.h"
 #include "fixtures/servers/locate.h"
 #include "harness/base/clock.h"
 #include "harness/base/home.h"
 #include "harness/base/random.h"
-#include "harness/disk/disk.h"
-#include "harness/process/memory_group.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/cell_host.h"
 #include "harness/session/foreseen_platform.h"
+#include "harness/session/machine_limits.h"
 #include "harness/session/platform_fit.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/cell_stack.h"
@@ -88,11 +86,6 @@ std::vector<std::string> needed_servers(const Stack& stack, const std::function<
   return needed;
 }
 
-bool holds_packets_back(const language::Plan& plan) {
-  return std::any_of(plan.faults.begin(), plan.faults.end(),
-                     [](const auto& fault) { return *fault.kind == "delay" || *fault.kind == "thin"; });
-}
-
 }  // namespace
 
 Result<Stack> stack_named(const std::string& name, const std::vector<std::string>& overrides) {
@@ -135,24 +128,7 @@ Result<void> require_possible(const std::string& on, const language::Plan& plan,
   CHAMBER_CHECK(require_substrate(on));
   const std::string substrate = substrate_for(on);
   std::string why_not = language::why_not_on(*find_substrate(substrate), plan);
-  const Stack stack = CHAMBER_TRY(language::cell_stack(plan, language::TeamsFiles::kNamed));
-  if (why_not.empty() && on == kLocal && !stack.loses_power.empty()) {
-    if (const auto disks = disks_possible(); !disks) {
-      why_not = disks.error().message();
-      if (language::losing_power(plan).empty()) {
-        why_not +=
-            "; no disk is needed where each component of the stack says can_lose_power: false "
-            "(--set stack.vault.can_lose_power=false)";
-      }
-    }
-  }
-  if (why_not.empty() && on == kLocal && !stack.limits_memory.empty()) {
-    if (const auto groups = memory_groups_possible(); !groups) why_not = groups.error().message();
-  }
-  if (why_not.empty() && substrate == kKind && holds_packets_back(plan)) {
-    const auto held = kind::packets_can_be_held();
-    if (!held && held.error().kind() != ErrorKind::kUnavailable) why_not = held.error().message();
-  }
+  if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, limits_of_this_machine(substrate)));
   if (why_not.empty() && kubernetes::names_platform(on)) {
     if (!foreseen.contains(on)) {
       foreseen.emplace(on, foresee(CHAMBER_TRY(kubernetes::read_platform(on)), servers::Surroundings::of_process()));

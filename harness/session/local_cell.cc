@@ -4,6 +4,7 @@
 #include "fixtures/kind/cluster.h"
 #include "harness/base/log.h"
 #include "harness/net/listener.h"
+#include "harness/process/cgroup_cleaner.h"
 #include "harness/process/isolation.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/cell_host.h"
@@ -32,6 +33,7 @@ class LocalCell final : public OwnedCell {
   LocalCell& operator=(const LocalCell&) = delete;
 
   Result<json> open(const Stack& stack, const std::map<std::string, fs::path>& servers) override {
+    if (!stack.limits_memory.empty()) CHAMBER_TRY(start_cgroup_cleaner(process_, folder_.path()));
     json given = json::object();
     for (const auto& [name, path] : servers) given[name] = path.string();
     return connection_.command({{"do", "open"}, {"cell", folder_.id()}, {"stack", to_json(stack)}, {"servers", given}});
@@ -68,6 +70,8 @@ class LocalCell final : public OwnedCell {
 }  // namespace
 
 Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request) {
+  std::error_code unreadable;  // reported by RunFolder::create
+  const bool existed = fs::exists(request.folder, unreadable);
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));
   auto [ours, theirs] = CHAMBER_TRY(Channel::pair());
@@ -87,9 +91,17 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request) {
   // By itself, too: the cell has a /tmp of its own, and the machine's is never shown in its place.
   isolation.keep_visible.push_back(folder.path().parent_path());
   isolation.keep_visible.push_back(folder.path());
-  Process process = CHAMBER_TRY(start_isolated(isolation));
+  auto process = start_isolated(isolation);
+  if (!process) {
+    // Nothing ran: leave no folder that looks like a killed run, and let the same --out be used again.
+    std::error_code problem;
+    for (const char* name : {kLedger, "lock"}) fs::remove(folder.path() / name, problem);
+    if (!existed) fs::remove(folder.path(), problem);
+    if (problem) log::warn("removing {}: {}", folder.path().string(), problem.message());
+    return tl::unexpected(process.error());
+  }
   return std::unique_ptr<OwnedCell>(
-      new LocalCell(std::move(folder), std::move(process), CellConnection(std::move(ours)), request.stop_timeout));
+      new LocalCell(std::move(folder), std::move(*process), CellConnection(std::move(ours)), request.stop_timeout));
 }
 
 }  // namespace chamber
