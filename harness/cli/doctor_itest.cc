@@ -87,6 +87,11 @@ TEST_F(MachineTest, NamesTheCapabilitiesThatRootLacks) {
   expect_no_cell("root lacks the capability NET_ADMIN", "--cap-add NET_ADMIN");
 }
 
+TEST_F(MachineTest, NamesAChroot) {
+  imitate(fmt::format("mount --rbind / {0}; exec /usr/sbin/chroot {0}", (root_ / "empty").string()));
+  expect_no_cell("cannot start in a chroot", "pivot_root");
+}
+
 TEST_F(MachineTest, DoesNotRunAFaultThatTheMachineCannotInject) {
   imitate("exec setpriv --bounding-set=-sys_ptrace");
   expect_refusal(one_vault("{at: 1s, do: skew_clock, target: vault-0, by: 1h, for: 1s}"), "not run: ", "skew_clock");

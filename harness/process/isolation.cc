@@ -231,15 +231,25 @@ Result<void> set_up_inside(const IsolationOptions& options, int may_go_on) {
   return {};
 }
 
+// After clone(2) the kernel names the program from the top of the old mount tree. That name is longer only in a chroot,
+// which the nodes would leave when they enter their mount namespaces.
+Result<void> refuse_chroot(const std::string& program_outside) {
+  const std::string program_inside = program_file().string();
+  if (program_inside == program_outside || !program_inside.ends_with(program_outside)) return {};
+  return refused(StartStep::kPivotRoot, EINVAL, "changing the root directory");
+}
+
 // Runs in process 1 before it executes itself again. Tells a failure through `failure_pipe` as a RefusedStep and text.
-[[noreturn]] void inside(const IsolationOptions& options, int program, int may_go_on, int failure_pipe) {
+[[noreturn]] void inside(const IsolationOptions& options, int program, const std::string& program_path, int may_go_on,
+                         int failure_pipe) {
   Error problem(ErrorKind::kHarness, "");
   refused_step() = {};
   try {
     // In a cell neither the program's own place nor the folder that it was started in says where they are.
     ::setenv("CHAMBER_HOME", home_folder().c_str(), 1);
     ::setenv("CHAMBER_PROJECT", project_folder().c_str(), 1);
-    const Result<void> ready = set_up_inside(options, may_go_on);
+    Result<void> ready = refuse_chroot(program_path);
+    if (ready) ready = set_up_inside(options, may_go_on);
     if (ready) {
       std::vector<std::string> text{"chamber"};
       text.insert(text.end(), options.arguments.begin(), options.arguments.end());
@@ -314,6 +324,7 @@ Result<Process> start_isolated(const IsolationOptions& options) {
   unsigned long namespaces = CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC;
   if (privilege() == Privilege::kUserNamespace) namespaces |= CLONE_NEWUSER;
   auto state = std::make_shared<Process::State>();
+  const std::string program_path = program_file().string();
   int clone_error = 0;
   // By clone(2) the C library's fork handlers don't run, so the child may do little before exec.
   const auto start = [&] {
@@ -321,7 +332,7 @@ Result<Process> start_isolated(const IsolationOptions& options) {
     if (pid < 0) clone_error = errno;
     if (pid != 0) return pid;
     go_write.reset();  // or the read below would not end when the parent dies
-    inside(options, program.get(), go_read.get(), failure_write.get());
+    inside(options, program.get(), program_path, go_read.get(), failure_write.get());
   };
   if (!reaper().start_child(state, start)) {
     return start_failure({StartStep::kCreateNamespaces, clone_error},

@@ -62,8 +62,8 @@ TEST(StartDiagnosis, RecognisesAChroot) {
 }
 
 TEST(StartDiagnosis, GivesEachCopyItsOwnProfileAndQuotesNothing) {
-  const std::string odd = apparmor_commands("/it's \"a\" {b}*/chamber");
-  EXPECT_THAT(odd, HasSubstr("\"/it?s ?a? ?b??/chamber\""));
+  const std::string odd = apparmor_commands("/it's \"a\" {b}*c/chamber");
+  EXPECT_THAT(odd, HasSubstr("\"/it?s ?a? ?b??c/chamber\""));
   const std::string other = apparmor_commands("/opt/chamber");
   EXPECT_NE(odd.substr(odd.rfind('/')), other.substr(other.rfind('/')));
 }
