@@ -1,18 +1,13 @@
 #include "reports/results/database.h"
 
-#include <regex>
-
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
+#include "reports/results/address.h"
 
 namespace chamber::results {
 namespace {
 
 constexpr Duration kServerBack = std::chrono::seconds(60);  // a restart, and a recovery from the log
-
-bool is_url(const std::string& place) {
-  return place.starts_with("postgresql://") || place.starts_with("postgres://");
-}
 
 }  // namespace
 
@@ -36,14 +31,13 @@ Result<void> Database::transaction(const std::function<Result<void>()>& body) {
 }
 
 Result<std::unique_ptr<Database>> open_database(const std::string& place) {
-  return (is_url(place) ? open_postgres(place) : open_folder(place)).context("results in " + shown(place));
+  return (is_database_address(place) ? open_postgres(place) : open_folder(place)).context("results in " + shown(place));
 }
 
 std::string shown(const std::string& place) {
-  static const std::regex kPassword("(://[^:/@]*):[^@]*@");
-  static const std::regex kParameter("(password=)[^&]*");
-  if (!is_url(place)) return place;
-  return std::regex_replace(std::regex_replace(place, kPassword, "$1@"), kParameter, "$1…");
+  if (!is_database_address(place)) return place;
+  const Result<Address> address = Address::parse(place);
+  return address ? address->shown() : Address::kUnnamed;
 }
 
 }  // namespace chamber::results

@@ -35,14 +35,14 @@ class Database {
   virtual Result<void> reconnect() = 0;
 };
 
-// "postgresql://user@host/name", or a folder, which is made. kInput when it can't be had.
+// "postgresql://user@host/name", "host=… user=…", or a folder, which is made. kInput when it can't be had.
 [[nodiscard]] Result<std::unique_ptr<Database>> open_database(const std::string& place);
 
 // For messages: without the password.
 [[nodiscard]] std::string shown(const std::string& place);
 
 // By their files.
-[[nodiscard]] Result<std::unique_ptr<Database>> open_postgres(const std::string& url);
+[[nodiscard]] Result<std::unique_ptr<Database>> open_postgres(const std::string& place);
 [[nodiscard]] Result<std::unique_ptr<Database>> open_folder(const std::string& folder);
 
 }  // namespace chamber::results

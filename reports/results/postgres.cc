@@ -4,35 +4,26 @@
 #include <cctype>
 
 #include "harness/base/libpqxx.h"
+#include "reports/results/address.h"
 #include "reports/results/database.h"
 
 namespace chamber::results {
 namespace {
 
-// A server that is not there is told within seconds, one that hangs within a minute.
-std::string with_limits(std::string url) {
-  const auto add = [&](const std::string& parameter, const std::string& value) {
-    if (url.find(parameter + "=") != std::string::npos) return;
-    url += (url.find('?') == std::string::npos ? "?" : "&") + parameter + "=" + value;
-  };
-  add("connect_timeout", "10");
-  add("tcp_user_timeout", "60000");
-  add("application_name", "chamber");
-  return url;
-}
-
 class Postgres final : public Database {
  public:
-  explicit Postgres(std::string url) : url_(std::move(url)) {}
+  explicit Postgres(Address address) : address_(std::move(address)) {}
 
   Result<void> reconnect() override {
-    return guarded([&]() -> Result<void> {
+    const Result<void> connected = guarded([&]() -> Result<void> {
       connection_.reset();
-      connection_ = std::make_unique<pqxx::connection>(url_);
+      connection_ = std::make_unique<pqxx::connection>(address_.connection_string());
       pqxx::nontransaction session(*connection_);
       session.exec("SET statement_timeout = '60s'");
       return {};
     });
+    if (connected) return {};
+    return fail(connected.error().kind(), "{}", address_.safe_message(connected.error().message()));
   }
 
   Result<std::vector<Row>> run(const std::string& statement, const std::vector<Value>& values) override {
@@ -90,14 +81,14 @@ class Postgres final : public Database {
   }
   static std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-  std::string url_;
+  Address address_;
   std::unique_ptr<pqxx::connection> connection_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Database>> open_postgres(const std::string& url) {
-  auto database = std::make_unique<Postgres>(with_limits(url));
+Result<std::unique_ptr<Database>> open_postgres(const std::string& place) {
+  auto database = std::make_unique<Postgres>(CHAMBER_TRY(Address::parse(place)));
   const Result<void> there = database->reconnect();
   if (!there) return fail(ErrorKind::kInput, "{}", there.error().message());
   return std::unique_ptr<Database>(std::move(database));

@@ -224,7 +224,7 @@ TEST(KeptRuns, AreNoneThatWereBrokenOnPurpose) {
 
 TEST(ResultPlace, APasswordIsNotShown) {
   EXPECT_EQ(shown("postgresql://ada:secret@db/x"), "postgresql://ada@db/x");
-  EXPECT_EQ(shown("postgresql://db/x?password=secret&a=b"), "postgresql://db/x?password=…&a=b");
+  EXPECT_EQ(shown("postgresql://db/x?password=secret&sslmode=require"), "postgresql://db/x");
   const auto refused = Store::open("postgresql://ada:secret@127.0.0.1:1/x");
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
