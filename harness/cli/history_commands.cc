@@ -1,6 +1,7 @@
 // `chamber check` and `chamber export`: recorded histories, without a cell.
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <fstream>
 #include <iostream>
@@ -13,6 +14,7 @@
 #include "harness/history/edn.h"
 #include "harness/history/jsonl.h"
 #include "harness/history/load_any.h"
+#include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
 #include "harness/session/run_artifacts.h"
 #include "reports/render.h"
@@ -52,7 +54,10 @@ Result<JudgeOptions> with_model(JudgeOptions options, const History& history) {
 Result<int> judge(const JudgeCommandOptions& options) {
   const fs::path file = history_file(options.path);
   const Imported imported = CHAMBER_TRY(load_any(file));
-  const Check check = CHAMBER_TRY(judge_of(CHAMBER_TRY(with_model(options.judge, imported.history))));
+  JudgeOptions judging = CHAMBER_TRY(with_model(options.judge, imported.history));
+  // The search must reach its own limit before the machine's.
+  judging.limits.memory_bytes = std::min(judging.limits.memory_bytes, usable_memory() / 2);
+  const Check check = CHAMBER_TRY(judge_of(judging));
   Verdict verdict = run_checks(imported.history, std::span(&check, 1));
   for (const std::string& assumption : imported.assumptions) verdict.results.back().summary += "; " + assumption;
   if (verdict.overall != Judgement::kPass) {
@@ -118,12 +123,13 @@ Result<int> export_as(const ExportCommandOptions& options) {
 int judge_command(const JudgeCommandOptions& options) {
   std::error_code error;
   const bool is_run = !options.by_model && fs::exists(options.path / "plan.json", error);
-  const Result<int> code = is_run ? judge_run(options) : judge(options);
+  const Result<int> code =
+      unless_out_of_memory(options.path.string(), [&] { return is_run ? judge_run(options) : judge(options); });
   return code ? *code : report_error(code.error());
 }
 
 int export_command(const ExportCommandOptions& options) {
-  const Result<int> code = export_as(options);
+  const Result<int> code = unless_out_of_memory(options.path.string(), [&] { return export_as(options); });
   return code ? *code : report_error(code.error());
 }
 

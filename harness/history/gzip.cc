@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "harness/history/memory_limit.h"
+
 namespace chamber {
 namespace {
 
@@ -62,28 +64,51 @@ class Inflater {
   bool ended_ = false;
 };
 
+// Unpacks all, and gives it to `take` piece by piece.
+template <typename Take>
+Result<void> each_piece(std::string_view bytes, std::string_view name, const Take& take) {
+  constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
+  Inflater inflater(bytes);
+  if (!inflater.good()) return fail(ErrorKind::kHarness, "{}: zlib does not start", name);
+  std::size_t size = 0;
+  for (std::string piece; !inflater.done(); piece.clear()) {
+    const bool sound = inflater.more(piece, kPieceBytes);
+    size += piece.size();
+    if (!sound) {
+      return fail(ErrorKind::kInput, "{}: what gzip packed is damaged or cut behind {} bytes of text", name, size);
+    }
+    CHAMBER_CHECK(take(piece));
+  }
+  return {};
+}
+
 }  // namespace
 
 bool is_gzip(std::string_view bytes) {
   return bytes.starts_with("\x1F\x8B");
 }
 
-Result<std::string> gunzip(std::string_view bytes, std::string_view name) {
-  constexpr std::size_t kStep = std::size_t{1} << 20;
-  const std::size_t most = std::max(kAlwaysBytes, bytes.size() * kMostTimes);
-  Inflater inflater(bytes);
-  if (!inflater.good()) return fail(ErrorKind::kHarness, "{}: zlib does not start", name);
+Result<std::string> gunzip(std::string_view bytes, std::string_view name, std::size_t most_bytes) {
+  // The size is counted first: gzip's own is modulo 4 GiB, and a string that grows takes up to three times its size.
+  const std::size_t plausible = std::max(kAlwaysBytes, bytes.size() * kMostTimes);
+  std::size_t size = 0;
+  CHAMBER_CHECK(each_piece(bytes, name, [&](std::string_view piece) -> Result<void> {
+    size += piece.size();
+    if (size > plausible) {
+      return fail(ErrorKind::kInput,
+                  "{}: it unpacks to more than {} times its size, which is unusual for a history. If you trust the "
+                  "file, unpack it with gunzip first",
+                  name, kMostTimes);
+    }
+    if (size <= most_bytes) return {};
+    return history_too_large(fmt::format("{}: it unpacks to more than the limit of {} MiB", name, most_bytes >> 20U));
+  }));
   std::string text;
-  while (!inflater.done()) {
-    if (!inflater.more(text, std::max(kStep, text.size() / 4))) {
-      return fail(ErrorKind::kInput, "{}: what gzip packed is damaged or cut behind {} bytes of text", name,
-                  text.size());
-    }
-    if (text.size() > most) {
-      return fail(ErrorKind::kInput, "{}: it unpacks to more than {} times its size, which no history does", name,
-                  kMostTimes);
-    }
-  }
+  text.reserve(size);
+  CHAMBER_CHECK(each_piece(bytes, name, [&](std::string_view piece) -> Result<void> {
+    text += piece;
+    return {};
+  }));
   return text;
 }
 

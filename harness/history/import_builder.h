@@ -43,7 +43,8 @@ class ImportBuilder {
   };
   // A call that begins, under way until end(); the reference lives until the next one begins.
   [[nodiscard]] Result<Operation*> begin(std::uint32_t process, Function function, std::size_t offset);
-  // What the process has under way. kInput when there is nothing.
+  [[nodiscard]] bool is_under_way(std::uint32_t process) const { return under_way_.contains(process); }
+  // What the process has under way. kInput when there is nothing; finding that error's line reads the whole text.
   [[nodiscard]] Result<Begun> under_way(std::uint32_t process, std::size_t offset) const;
   [[nodiscard]] Operation& operation(const Begun& begun) { return history_.operations[begun.operation]; }
   void end(std::uint32_t process) { under_way_.erase(process); }

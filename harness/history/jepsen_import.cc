@@ -231,7 +231,7 @@ Result<void> JepsenImporter::invocation(const Fields& fields, std::uint32_t proc
   const Value value = without_key(fields);
   if (was_wrong_) return {};
   const Function function = CHAMBER_TRY(function_of(fields, offset));
-  if (fields.process.nothing() && builder_.under_way(process, offset)) {
+  if (fields.process.nothing() && builder_.is_under_way(process)) {
     return builder_.wrong(offset,
                           "this begins before the operation above it has ended, and neither has a :process; "
                           "write which client each is of");
@@ -254,8 +254,8 @@ Result<void> JepsenImporter::invocation(const Fields& fields, std::uint32_t proc
 Result<void> JepsenImporter::completion(const Fields& fields, std::uint32_t process, std::size_t offset) {
   const Instant at = next_time(fields.time);
   const bool unknown = fields.type.is("info");
+  if (unknown && !builder_.is_under_way(process)) return {};  // a client says something by itself
   const auto begun = builder_.under_way(process, offset);
-  if (!begun && unknown) return {};  // a client says something by itself
   if (!begun) return tl::unexpected(begun.error());
   const Value value = without_key(fields);
   if (was_wrong_) return {};

@@ -19,6 +19,7 @@
 #include "harness/history/gzip.h"
 #include "harness/history/jepsen.h"
 #include "harness/history/jsonl.h"
+#include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
 
 namespace chamber {
@@ -26,18 +27,24 @@ namespace {
 
 constexpr std::string_view kSpace = " \t\r\n,";
 
-Result<std::string> read_bytes(const std::filesystem::path& path) {
+Result<std::string> read_bytes(const std::filesystem::path& path, std::size_t most) {
   const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   struct stat status {};
   if (!file.valid() || fstat(file.get(), &status) != 0) {
     return fail(ErrorKind::kInput, "opening {}: {}", path.string(), errno_text(errno));
   }
+  const auto refusal = [&] {
+    return history_too_large(fmt::format("{}: it is larger than the limit of {} MiB", path.string(), most >> 20U));
+  };
+  const auto known_size = static_cast<std::size_t>(std::max<off_t>(status.st_size, 0));
+  if (known_size > most) return refusal();
   // A pipe has no size: then it grows as it is read.
   constexpr std::size_t kStep = std::size_t{1} << 20;
-  std::string bytes(static_cast<std::size_t>(std::max<off_t>(status.st_size, 0)) + 1, '\0');
+  std::string bytes(known_size + 1, '\0');
   std::size_t size = 0;
   while (true) {
-    if (size == bytes.size()) bytes.resize(size + std::max(kStep, size / 2));
+    if (size > most) return refusal();
+    if (size == bytes.size()) bytes.resize(size + kStep);
     const ssize_t got = read(file.get(), bytes.data() + size, bytes.size() - size);
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return fail(ErrorKind::kInput, "reading {}: {}", path.string(), errno_text(errno));
@@ -100,16 +107,18 @@ Result<Imported> read_text(std::string_view text, std::string_view name) {
               name);
 }
 
-}  // namespace
-
-Result<Imported> load_any(const std::filesystem::path& path) {
+Result<Imported> load_by_content(const std::filesystem::path& path) {
   std::array<char, format::kMagic.size()> start{};
-  std::ifstream(path, std::ios::binary).read(start.data(), start.size());
+  // What is read from a pipe here would be missing later.
+  if (std::error_code unknown; std::filesystem::is_regular_file(path, unknown)) {
+    std::ifstream(path, std::ios::binary).read(start.data(), start.size());
+  }
   // Not through the memory: a recorded history may be larger than that.
   if (is_binary({start.data(), start.size()})) return Imported{CHAMBER_TRY(load_history(path)), {}, {}};
-  std::string bytes = CHAMBER_TRY(read_bytes(path));
+  const std::size_t most = most_file_bytes();
+  std::string bytes = CHAMBER_TRY(read_bytes(path, most));
   const std::string name = path.string();
-  if (is_gzip(bytes)) bytes = CHAMBER_TRY(gunzip(bytes, name));
+  if (is_gzip(bytes)) bytes = CHAMBER_TRY(gunzip(bytes, name, most));
   if (is_binary(bytes)) {
     return Imported{CHAMBER_TRY(parse_history(std::as_bytes(std::span(bytes))).context(name)), {}, {}};
   }
@@ -118,6 +127,12 @@ Result<Imported> load_any(const std::filesystem::path& path) {
   }
   const std::string text = CHAMBER_TRY(document::decode(std::move(bytes), name));
   return read_text(text, name);
+}
+
+}  // namespace
+
+Result<Imported> load_any(const std::filesystem::path& path) {
+  return unless_out_of_memory(path.string(), [&] { return load_by_content(path); });
 }
 
 }  // namespace chamber

@@ -9,7 +9,7 @@
 
 namespace chamber {
 
-// Errors of kind kInput name the file and where in it.
+// Errors of kind kInput name the file and where in it. A file that is too large for the memory is one (memory_limit.h).
 [[nodiscard]] Result<Imported> load_any(const std::filesystem::path& path);
 
 }  // namespace chamber

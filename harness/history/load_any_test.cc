@@ -2,10 +2,15 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/resource.h>
+#include <unistd.h>
 #include <zlib.h>
 
+#include <cstdlib>
+#include <iostream>
 #include <sstream>
 
+#include "harness/base/fd.h"
 #include "harness/history/jsonl.h"
 #include "harness/history/reader.h"
 #include "harness/history/test_files.h"
@@ -86,6 +91,84 @@ TEST_F(LoadAny, WhatGzipPackedIsCheckedAndHasALimit) {
   EXPECT_THAT(complaint("damaged.gz", damaged), HasSubstr("damaged.gz: what gzip packed is damaged or cut"));
   EXPECT_THAT(complaint("bomb.gz", gzipped(std::string(64 << 20, ' '))),
               HasSubstr("bomb.gz: it unpacks to more than 250 times its size"));
+}
+
+TEST_F(LoadAny, ReadsAPipeFromItsFirstByte) {
+  std::array<int, 2> ends{};
+  ASSERT_EQ(pipe(ends.data()), 0);
+  const Fd reading(ends[0]);
+  const std::string packed = gzipped(kEdn);
+  ASSERT_EQ(write(Fd(ends[1]).get(), packed.data(), packed.size()), static_cast<ssize_t>(packed.size()));
+  EXPECT_EQ(load_any(fmt::format("/proc/self/fd/{}", reading.get())).value().history.operations.size(), 1);
+}
+
+// Each loads a file in a child process whose address space is limited, as by `ulimit -v`.
+class LoadAnyDeathTest : public LoadAny {
+ protected:
+  void SetUp() override {
+    std::size_t pages = 0;
+    std::ifstream("/proc/self/statm") >> pages;
+    if (pages * static_cast<std::size_t>(getpagesize()) > kCap / 2) {
+      GTEST_SKIP() << "a sanitizer, or the threads of earlier tests, have reserved too much address space";
+    }
+  }
+
+  // Exits with 2 for an error of the input, as the program does.
+  [[noreturn]] static void load_under_cap(const std::filesystem::path& path) {
+    const rlimit cap{kCap, kCap};
+    if (setrlimit(RLIMIT_AS, &cap) != 0) std::_Exit(3);
+    const auto loaded = load_any(path);
+    if (loaded) std::_Exit(0);
+    std::cerr << loaded.error().message();
+    std::_Exit(loaded.error().kind() == ErrorKind::kInput ? 2 : 3);
+  }
+
+  // Packed pieces of at least 1 MiB each.
+  std::filesystem::path packed_history(int pieces) {
+    std::string text;
+    for (int i = 0; text.size() < (1U << 20U); ++i) {
+      text +=
+          fmt::format("{{:type :invoke, :f :write, :value {0}}}\n{{:type :ok, :f :write, :value {0}}}{1:200}\n", i, "");
+    }
+    const std::string piece = gzipped(text);
+    std::ofstream file(folder_ / "history.edn.gz", std::ios::binary);
+    for (int i = 0; i < pieces; ++i) file << piece;
+    return folder_ / "history.edn.gz";
+  }
+
+  static constexpr std::size_t kCap = std::size_t{128} << 20;
+};
+
+TEST_F(LoadAnyDeathTest, AGzipFileIsReadUpToAQuarterOfTheMemory) {
+  EXPECT_EXIT(load_under_cap(packed_history(24)), testing::ExitedWithCode(0), "");
+  EXPECT_EXIT(load_under_cap(packed_history(200)), testing::ExitedWithCode(2),
+              "history.edn.gz: it unpacks to more than the limit of 32 MiB. This process may use 128 MiB.*split");
+}
+
+TEST_F(LoadAnyDeathTest, AHugeOrEndlessFileIsRefused) {
+  write_bytes(folder_ / "huge", kEdn);
+  std::filesystem::resize_file(folder_ / "huge", std::uintmax_t{3} << 30);
+  EXPECT_EXIT(load_under_cap(folder_ / "huge"), testing::ExitedWithCode(2), "larger than the limit of 32 MiB");
+  EXPECT_EXIT(load_under_cap("/dev/zero"), testing::ExitedWithCode(2), "This process may use 128 MiB");
+}
+
+TEST_F(LoadAnyDeathTest, ASmallFileThatTakesTooMuchMemoryIsRefused) {
+  {
+    std::ofstream dense(folder_ / "dense.edn");
+    dense << "{:type :invoke, :f :read}\n{:type :ok, :f :read, :value [";
+    for (int i = 0; i < 1'900'000; ++i) dense << "1 1 1 1 1 1 1 1 ";
+    dense << "]}\n";
+  }
+  EXPECT_EXIT(load_under_cap(folder_ / "dense.edn"), testing::ExitedWithCode(2), "dense.edn: out of memory");
+}
+
+TEST_F(LoadAnyDeathTest, ABinaryFileWithTooManyOperationsIsRefused) {
+  {
+    History history;
+    history.operations.resize(kCap / sizeof(Operation));
+    ASSERT_TRUE(save_history(history, folder_ / "history.bin"));
+  }
+  EXPECT_EXIT(load_under_cap(folder_ / "history.bin"), testing::ExitedWithCode(2), "This process may use 128 MiB");
 }
 
 }  // namespace

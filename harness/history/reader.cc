@@ -15,6 +15,7 @@
 #include "harness/history/block_file.h"
 #include "harness/history/crc32c.h"
 #include "harness/history/format.h"
+#include "harness/history/memory_limit.h"
 #include "harness/history/transaction.h"
 
 namespace chamber {
@@ -309,12 +310,20 @@ Result<History> load(Input& input) {
   constexpr std::size_t kMostWords = std::numeric_limits<std::uint32_t>::max();
   History loaded;
   bool too_large = false;
+  // A vector that grows is in memory twice.
+  const std::size_t most_bytes = usable_memory() / 2;
+  std::size_t bytes = 0;
   History rest = CHAMBER_TRY(read_all(input, [&](const Operation& operation, std::span<const std::int64_t> payload) {
     if (payload.size() > kMostWords - loaded.payload.size()) too_large = true;
-    if (too_large) return;
+    bytes += sizeof operation + payload.size_bytes();
+    if (too_large || bytes > most_bytes) return;
     loaded.operations.push_back(operation);
     if (!payload.empty()) loaded.set_payload(loaded.operations.back(), payload);
   }));
+  if (bytes > most_bytes) {
+    return history_too_large(
+        fmt::format("its operations take {} MiB, more than the limit of {} MiB", bytes >> 20U, most_bytes >> 20U));
+  }
   if (too_large)
     return fail(ErrorKind::kInput, "more than {} payload words: only scan_history() can read it", kMostWords);
   rest.operations = std::move(loaded.operations);
@@ -328,7 +337,7 @@ Result<History> load(Input& input) {
 
 Result<History> load_history(const std::filesystem::path& path) {
   FileInput input = CHAMBER_TRY(FileInput::open_file(path));
-  return load(input).context(path.string());
+  return unless_out_of_memory(path.string(), [&] { return load(input).context(path.string()); });
 }
 
 Result<History> parse_history(std::span<const std::byte> bytes) {
