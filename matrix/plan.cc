@@ -127,6 +127,7 @@ class Planner {
         }
       }
     }
+    add_kubernetes_versions_on_local();
     return {};
   }
 
@@ -164,12 +165,26 @@ class Planner {
     }
   }
 
+  void add_kubernetes_versions_on_local() {
+    const std::size_t substrate_axis = axis("substrate");
+    for (std::size_t v = 0; v < axes_.size(); ++v) {
+      if (axes_[v].name != "version.kubernetes") continue;
+      Rule rule{{std::vector<std::vector<bool>>(axes_.size())}, "does not fit: there is no Kubernetes on local"};
+      for (const std::string& value : axes_[v].values) rule.pattern.values[v].push_back(value != kPinned);
+      for (const std::string& value : axes_[substrate_axis].values) {
+        rule.pattern.values[substrate_axis].push_back(value == kLocal);
+      }
+      rules_.push_back(std::move(rule));
+    }
+  }
+
   // A version of a component that a case has not.
   void add_versions_of_nothing(std::size_t environment, std::size_t configuration) {
     const std::size_t scenario_axis = axis("scenario");
     for (std::size_t v = 0; v < axes_.size(); ++v) {
       if (!axes_[v].name.starts_with(kVersionAxis)) continue;
       const std::string component = versioned_by(axes_[v].name.substr(kVersionAxis.size())).component;
+      if (component == "kubernetes") continue;
       std::vector<bool> lacking;
       for (std::size_t s = 0; s < axes_[scenario_axis].values.size(); ++s) {
         const Fitted& fitted =

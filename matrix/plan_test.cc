@@ -185,6 +185,15 @@ TEST_F(MatrixPlan, PatroniHasAVersionAxisOfItsOwn) {
   EXPECT_THAT(made.cases.at(0).arguments, Contains("stack.postgres.patroni=3.1.0"));
 }
 
+TEST_F(MatrixPlan, KubernetesHasAVersionAxisWhereThereIsKubernetes) {
+  const Plan made = good(std::string(kHead) +
+                         "axes:\n  environment: [production]\n  configuration: [minimal]\n  substrate: [local, kind]\n"
+                         "  versions: {kubernetes: [1.40]}\n  scenario: [failover/postgres-*]\n");
+  EXPECT_THAT(ids(made), testing::ElementsAre("production.minimal.kind.1-40.complete.postgres-killed"));
+  EXPECT_THAT(made.cases.at(0).arguments, Contains("stack.kubernetes.version=1.40"));
+  EXPECT_THAT(because(made), HasSubstr("there is no Kubernetes on local"));
+}
+
 TEST_F(MatrixPlan, ExclusionsAndConstraintsLeaveOutAndSayWhy) {
   const Plan made = good(std::string(kHead) +
                          "axes: {environment: [development, production], configuration: [minimal], "

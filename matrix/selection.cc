@@ -76,7 +76,7 @@ std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
   axes.push_back(known_values("substrate", matrix.axes.substrate, substrates, "substrate", mistakes));
   for (const auto& [component, versions] : matrix.axes.versions) {
     Axis axis{"version." + component, {}};
-    if (sources.vocabulary.component(versioned_by(component).component) == nullptr) {
+    if (component != "kubernetes" && sources.vocabulary.component(versioned_by(component).component) == nullptr) {
       mistakes.add(versions.front().source,
                    fmt::format("there is no component {}, whose versions these are", component));
     }

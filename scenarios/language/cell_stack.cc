@@ -53,6 +53,7 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   chamber::Stack cell;
   cell.profile = *stack.profile;
   cell.kubernetes_nodes = static_cast<int>(*stack.kubernetes_nodes);
+  if (stack.kubernetes_version) cell.versions["kubernetes"] = **stack.kubernetes_version;
   const std::array<std::pair<const char*, int*>, 10> counts = {{{"vault", &cell.vault},
                                                                 {"postgres", &cell.postgres},
                                                                 {"dcs", &cell.dcs},

@@ -64,7 +64,8 @@ Shape<ResolvedStack> stack_shape() {
       .required("profile", &ResolvedStack::profile, any_text(), "")
       .required("components", &ResolvedStack::components, document::list_of(component_shape(), "a list of components"),
                 "")
-      .optional("kubernetes_nodes", &ResolvedStack::kubernetes_nodes, any_count(), "");
+      .optional("kubernetes_nodes", &ResolvedStack::kubernetes_nodes, any_count(), "")
+      .optional("kubernetes_version", &ResolvedStack::kubernetes_version, any_text(), "");
 }
 
 Shape<LoadEntry> load_shape() {
@@ -174,6 +175,7 @@ void visit_settings(P& plan, const Visit& visit) {
   visit("about", plan.about);
   visit("stack.profile", plan.stack.profile);
   visit("stack.kubernetes.nodes", plan.stack.kubernetes_nodes);
+  if (plan.stack.kubernetes_version) visit("stack.kubernetes.version", *plan.stack.kubernetes_version);
   for (auto& component : plan.stack.components) {
     const std::string path = "stack." + component.name;
     visit(path + ".nodes", component.nodes);

@@ -85,10 +85,13 @@ Shape<KubernetesEntry> kubernetes_shape() {
   const Shape<KubernetesEntry> full =
       Object<KubernetesEntry>("a map of Kubernetes' settings",
                               "What pods run on. It matters only where nodes are pods.")
-          .required(
+          .optional(
               "nodes", &KubernetesEntry::nodes, nodes,
               "How many Kubernetes nodes the pods are spread over. One is the control-plane node itself; more are "
-              "workers beside it, and then it has no pods.");
+              "workers beside it, and then it has no pods.")
+          .optional("version", &KubernetesEntry::version, document::version_text(),
+                    "Of Kubernetes: a series such as 1.33, or a release such as 1.33.4.")
+          .at_least_one_of({"nodes", "version"});
   return document::short_or_full(brief, full);
 }
 
@@ -191,7 +194,10 @@ Shape<StackEntry> stack_shape(const Vocabulary& vocabulary) {
 ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabulary, Mistakes& mistakes) {
   const auto counts = resolve_counts(entry, vocabulary);
   ResolvedStack stack;
-  if (entry.kubernetes) stack.kubernetes_nodes = entry.kubernetes->nodes;
+  if (entry.kubernetes) {
+    stack.kubernetes_nodes = entry.kubernetes->nodes;
+    stack.kubernetes_version = entry.kubernetes->version;
+  }
   const bool plain = entry.profile && entry.components.empty();
   stack.profile = plain ? *entry.profile : Located<std::string>{"custom", entry.source};
   for (const ComponentSpec& spec : vocabulary.components) {

@@ -32,7 +32,8 @@ struct ComponentEntry {
 
 // What the nodes are spread over where they are pods.
 struct KubernetesEntry {
-  Located<std::int64_t> nodes;
+  Located<std::int64_t> nodes = {1, {}};
+  std::optional<Located<std::string>> version = {};
 };
 
 struct StackEntry {
@@ -56,6 +57,7 @@ struct ResolvedStack {
   Located<std::string> profile;               // "minimal", "production" or "custom"
   std::vector<ResolvedComponent> components;  // in the order of the vocabulary
   Located<std::int64_t> kubernetes_nodes = {1, {}};
+  std::optional<Located<std::string>> kubernetes_version = {};
 
   // Null when the stack is without it.
   [[nodiscard]] const ResolvedComponent* find(std::string_view component) const;
