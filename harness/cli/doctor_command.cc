@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "fixtures/kind/cluster.h"
+#include "fixtures/kind/image_supply.h"
 #include "fixtures/kind/packet_holder.h"
 #include "fixtures/servers/table.h"
 #include "harness/base/proc.h"
@@ -139,10 +140,13 @@ std::vector<Diagnosis> look_at_kind() {
   std::string version;
   if (docker) version = (*docker)->version().value_or("unknown");
   add("docker", docker ? Result<void>() : tl::unexpected(docker.error()), "version " + version);
-  const fs::path cache = servers::Surroundings::of_process().cache;
-  const auto images = kind::ImageCatalogue::load(cache);
-  add("images", images ? Result<void>() : tl::unexpected(images.error()),
-      images ? fmt::format("Kubernetes {} in {}", images->kubernetes, images->node_image) : "");
+  const servers::Surroundings surroundings = servers::Surroundings::of_process();
+  const fs::path& cache = surroundings.cache;
+  const auto node = kind::choose_node("", surroundings);
+  add("images", node ? Result<void>() : tl::unexpected(node.error()),
+      node ? fmt::format("Kubernetes {} in {}{}", node->kubernetes, node->image,
+                         node->built ? "" : ", which the first run pulls")
+           : "");
   add("machine", kind::check_machine(Stack::production(), kind::read_machine(cache)),
       "enough memory, inotify instances and disk");
   add("links", kind::packets_can_be_held(), "packets can be held back, for the faults delay and thin");

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "fixtures/kind/cluster.h"
+#include "fixtures/kind/image_supply.h"
 #include "fixtures/kubernetes/platform_file.h"
 #include "fixtures/servers/locate.h"
 #include "harness/base/clock.h"
@@ -170,10 +171,10 @@ Result<void> require_servers(const Stack& stack, const std::map<std::string, fs:
 Result<void> require_machine(const std::string& on, const Stack& stack, const std::map<std::string, fs::path>& given) {
   CHAMBER_CHECK(require_substrate(on));
   if (on == kLocal) return require_servers(stack, given);
-  const fs::path cache = servers::Surroundings::of_process().cache;
+  const servers::Surroundings surroundings = servers::Surroundings::of_process();
   CHAMBER_TRY(kind::Docker::find());
-  CHAMBER_CHECK(require_images(stack, CHAMBER_TRY(kind::ImageCatalogue::load(cache))));
-  return kind::check_machine(stack, kind::read_machine(cache));
+  CHAMBER_CHECK(kind::check_supply(stack, surroundings).context("--on kind"));
+  return kind::check_machine(stack, kind::read_machine(surroundings.cache));
 }
 
 }  // namespace chamber

@@ -4,11 +4,14 @@
 
 #include <csignal>
 
-#include "fixtures/kind/image_catalogue.h"
+#include "fixtures/kind/image_supply.h"
 #include "fixtures/kubernetes/charts.h"
 #include "fixtures/kubernetes/forecast.h"
+#include "fixtures/kubernetes/source_home.h"
+#include "fixtures/servers/cache.h"
 #include "harness/base/fd.h"
 #include "harness/base/log.h"
+#include "harness/base/random.h"
 #include "harness/document/parse.h"
 #include "harness/process/process.h"
 
@@ -20,8 +23,9 @@ namespace fs = std::filesystem;
 constexpr Duration kRendering = std::chrono::seconds(30);
 constexpr document::Limits kManifestLimits{.bytes = std::size_t{16} << 20U};
 
-Result<std::string> printed_by(const kubernetes::Command& command, const servers::Surroundings& surroundings) {
-  if (command.arguments.empty()) return fail(ErrorKind::kUnavailable, "only running it tells what it does");
+Result<std::string> printed_by(const kubernetes::Command& command, const servers::Surroundings& surroundings,
+                               const fs::path& home) {
+  CHAMBER_CHECK(kubernetes::make_source_home(home, surroundings.home(), "/dev/null"));
   const auto program = surroundings.find_program(command.arguments.front());
   if (!program) return fail(ErrorKind::kUnavailable, "there is no {}", command.arguments.front());
   const Fd output(memfd_create("chamber-manifests", MFD_CLOEXEC));
@@ -29,8 +33,7 @@ Result<std::string> printed_by(const kubernetes::Command& command, const servers
   SpawnOptions options;
   options.arguments = command.arguments;
   options.arguments.front() = program->string();
-  options.environment = kubernetes::environment_for(surroundings.environment, "/dev/null");
-  options.environment["KUBECACHEDIR"] = "/dev/null";
+  options.environment = kubernetes::environment_for(surroundings.environment, home, "/dev/null");
   options.working_directory = command.folder;
   options.standard_output = output.get();
   options.die_with_parent = true;
@@ -56,30 +59,57 @@ Result<std::string> manifests_in(const fs::path& path) {
   return all;
 }
 
-kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, servers::Surroundings surroundings) {
-  // Without images no cluster is made, which is said by who would make it.
-  const auto images = kind::ImageCatalogue::load(surroundings.cache).value_or(kind::ImageCatalogue{});
+Result<std::string> manifests_of(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
+                                 const kind::ImageCatalogue& images, servers::Surroundings surroundings) {
+  const kubernetes::Command command = rendering_of(source, platform, images.kubernetes);
+  if (source.kind == kubernetes::Source::Kind::kManifests) return manifests_in(command.folder / source.what);
+  if (command.arguments.empty()) return fail(ErrorKind::kUnavailable, "only running it tells what it does");
   if (!images.kubectl.empty()) surroundings.environment["PATH"] += ":" + images.kubectl.parent_path().string();
+  const fs::path partial = surroundings.cache.empty() ? fs::temp_directory_path() : surroundings.cache / "partial";
+  const fs::path home = partial / ("home-" + random_hex(8));
+  Result<std::string> printed = printed_by(command, surroundings, home);
+  CHAMBER_CHECK(servers::remove_tree(home));
+  return printed;
+}
+
+void add_source(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
+                const kind::ImageCatalogue& images, const servers::Surroundings& surroundings,
+                kubernetes::Forecast& forecast) {
+  const Result<void> added = [&]() -> Result<void> {
+    return forecast.add(CHAMBER_TRY(manifests_of(source, platform, images, surroundings)), source.name_space);
+  }();
+  if (added) return;
+  log::debug("{} is not foreseen: {}", source.describe(), added.error().message());
+  forecast.whole = false;
+}
+
+kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
+  // What is wrong with the images is reported when the cluster is to be made.
+  const kind::NodeChoice node = kind::choose_node("", surroundings).value_or(kind::NodeChoice{});
+  kind::ImageCatalogue images = node.built.value_or(kind::ImageCatalogue{});
+  images.kubernetes = node.kubernetes;
   kubernetes::Forecast forecast;
-  for (const auto& source : platform.sources) {
-    const Result<void> added = [&]() -> Result<void> {
-      const kubernetes::Command command = rendering_of(*source, platform, images.kubernetes);
-      const bool is_file = source->kind == kubernetes::Source::Kind::kManifests;
-      return forecast.add(
-          CHAMBER_TRY(is_file ? manifests_in(command.folder / source->what) : printed_by(command, surroundings)),
-          source->name_space);
-    }();
-    if (added) continue;
-    log::debug("{} is not foreseen: {}", source->describe(), added.error().message());
-    forecast.whole = false;
-  }
+  for (const auto& source : platform.sources) add_source(*source, platform, images, surroundings, forecast);
   return forecast;
 }
 
 }  // namespace
 
-TeamPlatform foresee(const kubernetes::PlatformFile& platform, servers::Surroundings surroundings) {
-  const kubernetes::Forecast forecast = forecast_of(platform, std::move(surroundings));
+std::vector<std::string> foreseen_images(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
+                                         const kind::ImageCatalogue& images,
+                                         const servers::Surroundings& surroundings) {
+  kubernetes::Forecast forecast;
+  add_source(source, platform, images, surroundings, forecast);
+  try {
+    return kubernetes::images_of(forecast.inventory);
+  } catch (const nlohmann::json::exception& problem) {  // installing it reports the mistake
+    log::debug("the images of {} are not foreseen: {}", source.describe(), problem.what());
+    return {};
+  }
+}
+
+TeamPlatform foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
+  const kubernetes::Forecast forecast = forecast_of(platform, surroundings);
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
                     .remarks = {},

@@ -1,8 +1,11 @@
 // A cell on the substrate `kind`, from outside: the keeper that makes and removes its cluster, and the harness in it.
 #include <fcntl.h>
 
+#include <thread>
+
 #include "fixtures/kind/cluster.h"
 #include "fixtures/kind/cluster_keeper.h"
+#include "fixtures/kind/image_supply.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"
@@ -11,6 +14,7 @@
 #include "harness/session/cell_client.h"
 #include "harness/session/cell_host.h"
 #include "harness/session/cells.h"
+#include "harness/session/foreseen_platform.h"
 #include "harness/session/platform_fit.h"
 #include "harness/session/team_platform.h"
 #include "harness/session/wire_format.h"
@@ -29,6 +33,43 @@ constexpr Duration kTheirPods = std::chrono::minutes(5);  // with images that ar
 json stage(const std::string& name, const char* state, Duration took) {
   return {
       {"event", "task"}, {"name", "kind: " + name}, {"phase", "cluster"}, {"state", state}, {"took_s", seconds(took)}};
+}
+
+// Reports stages that follow each other.
+class ClusterStages {
+ public:
+  explicit ClusterStages(const CellEvent& on_event) : on_event_(on_event) {}
+
+  // Ends the current stage; an empty name starts no other.
+  void go_on_to(const std::string& next) {
+    if (!doing_.empty()) on_event_(stage(doing_, "done", now() - since_));
+    doing_ = next;
+    since_ = now();
+    if (!next.empty()) on_event_(stage(next, "started", Duration{}));
+  }
+
+ private:
+  const CellEvent& on_event_;
+  std::string doing_;
+  Instant since_ = now();
+};
+
+Result<kind::ImageCatalogue> images_for(const Stack& stack, const servers::Surroundings& surroundings,
+                                        const CellEvent& on_event) {
+  std::stop_source cancel;
+  const std::jthread watch([&cancel](const std::stop_token& done) {
+    while (!interrupted() && sleep_until(now() + kKeeperEvery, done)) continue;
+    cancel.request_stop();
+  });
+  ClusterStages stages(on_event);
+  auto images = kind::supply_images(
+      stack, surroundings, [&](const std::string& doing) { stages.go_on_to(doing); }, cancel.get_token());
+  if (images) stages.go_on_to("");
+  // A failed download is this machine's problem, not an answer of the system under test.
+  if (!images && images.error().kind() == ErrorKind::kUnavailable) {
+    return fail(ErrorKind::kHarness, "{}", images.error().message());
+  }
+  return images;
 }
 
 class KindCell final : public OwnedCell {
@@ -58,15 +99,22 @@ class KindCell final : public OwnedCell {
   // Puts the team's platform there, and waits until it runs.
   Result<void> install(const kubernetes::PlatformFile& platform, const CellEvent& on_event) {
     const fs::path kubeconfig = folder_.path() / kind::kKubeconfig;
-    CHAMBER_TRY(keep(CHAMBER_TRY(install_message(platform, kubeconfig, images_.kubectl.parent_path())), on_event));
+    json request = CHAMBER_TRY(install_message(platform, kubeconfig, images_.kubectl.parent_path()));
+    for (std::size_t i = 0; i < platform.sources.size(); ++i) {
+      request["steps"][i]["images"] =
+          foreseen_images(*platform.sources[i], platform, images_, servers::Surroundings::of_process());
+    }
+    std::string not_loaded = CHAMBER_TRY(keep(request, on_event)).value("images_not_loaded", "");
     const Instant since = now();
     on_event(stage("their pods", "started", Duration{}));
     // An operator makes its pods only now, of images that no source need have named.
     const auto bring_images = [&]() -> Result<void> {
-      CHAMBER_TRY(keep({{"do", "images"}}, on_event));
+      not_loaded = CHAMBER_TRY(keep({{"do", "images"}}, on_event)).value("images_not_loaded", "");
       return {};
     };
-    platform_ = CHAMBER_TRY(find_platform(platform, kubeconfig, Deadline::in(kTheirPods), bring_images));
+    auto found = find_platform(platform, kubeconfig, Deadline::in(kTheirPods), bring_images);
+    if (!found) return fail(found.error().kind(), "{}{}", found.error().message(), not_loaded);
+    platform_ = *std::move(found);
     on_event(stage("their pods", "done", now() - since));
     return {};
   }
@@ -102,14 +150,7 @@ class KindCell final : public OwnedCell {
   // Has the cluster's keeper do it, and tells what it is at.
   Result<json> keep(const json& request, const CellEvent& on_event) {
     CHAMBER_CHECK(keeper_.send(request));
-    std::string doing;
-    Instant since = now();
-    const auto go_on_to = [&](const std::string& next) {
-      if (!doing.empty()) on_event(stage(doing, "done", now() - since));
-      doing = next;
-      since = now();
-      if (!next.empty()) on_event(stage(next, "started", Duration{}));
-    };
+    ClusterStages stages(on_event);
     while (true) {
       if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the cluster was being made");
       auto message = keeper_.receive(Deadline::in(kKeeperEvery));
@@ -120,9 +161,9 @@ class KindCell final : public OwnedCell {
       }
       const json& body = message->body;
       if (body.contains("error")) return tl::unexpected(error_from_json(body["error"]));
-      if (body.contains("progress")) go_on_to(body["progress"]);
+      if (body.contains("progress")) stages.go_on_to(body["progress"]);
       if (!body.contains("done")) continue;
-      go_on_to("");
+      stages.go_on_to("");
       return body;
     }
   }
@@ -175,7 +216,10 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
                                                    const std::optional<kubernetes::PlatformFile>& platform,
                                                    const CellEvent& on_event) {
   const servers::Surroundings surroundings = servers::Surroundings::of_process();
-  const auto images = CHAMBER_TRY(kind::ImageCatalogue::load(surroundings.cache));
+  const auto images = CHAMBER_TRY(images_for(stack, surroundings, on_event));
+  on_event({{"event", "progress"},
+            {"what", "cluster"},
+            {"text", fmt::format("Kubernetes {} from {}", images.kubernetes, images.node_image)}});
   if (platform) CHAMBER_TRY(install_message(*platform, "", images.kubectl.parent_path()));  // its tools are here
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));

@@ -127,11 +127,10 @@ Result<json> install_message(const kubernetes::PlatformFile& platform, const fs:
     steps.push_back({{"about", source->describe()},
                      {"arguments", arguments},
                      {"folder", command.folder.string()},
-                     {"namespace", command.name_space}});
+                     {"namespace", command.name_space},
+                     {"is_command", source->kind == kubernetes::Source::Kind::kRun}});
   }
-  return json{{"do", "install"},
-              {"steps", steps},
-              {"environment", kubernetes::environment_for(surroundings.environment, kubeconfig)}};
+  return json{{"do", "install"}, {"steps", steps}, {"path", surroundings.environment["PATH"]}};
 }
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,

@@ -379,9 +379,12 @@ TEST_F(KindCells, SaysWhatIsMissing) {
   EXPECT_THAT(folders(), IsEmpty()) << "a run that can't be is no run";
   environment_.erase("DOCKER_HOST");
   environment_["CHAMBER_CACHE"] = root_ / "empty";
+  environment_["CHAMBER_KIND"] = images_.kind;
+  environment_["CHAMBER_NODE_IMAGE"] = "127.0.0.1:1/node:{version}";
   const Ended no_images = chamber({"up", "minimal", "--on", "kind"});
   EXPECT_EQ(no_images.code, 3);
-  EXPECT_THAT(no_images.err, HasSubstr("`ci/images` builds it"));
+  EXPECT_THAT(no_images.err, HasSubstr("the image 127.0.0.1:1/node:v1.34.0 could not be pulled"));
+  EXPECT_THAT(folders(), IsEmpty());
   const Ended nowhere = chamber({"up", "minimal", "--on", "mars"});
   EXPECT_EQ(nowhere.code, 2);
   EXPECT_THAT(nowhere.err, HasSubstr("right would be local, kind or a platform file"));
