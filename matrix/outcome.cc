@@ -11,7 +11,7 @@ namespace chamber::matrix {
 namespace {
 
 constexpr const char* kResultFile = "result.json";  // as reports/report.h names it
-constexpr const char* kResultFormat = "chamber-result/1";
+constexpr const char* kRunResultFormat = "chamber-result/1";
 constexpr std::size_t kMostText = 300;
 constexpr std::size_t kMostEvidence = 3;  // lines
 constexpr std::streamoff kLogTail = 4096;
@@ -230,7 +230,7 @@ std::string without_numbers(std::string_view text) {
 
 Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name) {
   try {
-    if (result.at("format") != kResultFormat) return fail(ErrorKind::kInput, "{} is not {}", name, kResultFormat);
+    if (result.at("format") != kRunResultFormat) return fail(ErrorKind::kInput, "{} is not {}", name, kRunResultFormat);
     if (const std::string wrong = contradiction_in(result); !wrong.empty()) {
       return fail(ErrorKind::kInput, "{} contradicts itself: {}", name, wrong);
     }

@@ -55,7 +55,7 @@ class Writer {
   const TableOptions& options_;
 };
 
-std::string_view sign(Judgement judgement) {
+std::string_view table_sign(Judgement judgement) {
   constexpr std::array<std::string_view, 3> kSigns = {"✓", "✗", "?"};
   return kSigns.at(static_cast<std::size_t>(judgement));
 }
@@ -63,7 +63,7 @@ std::string_view sign(Judgement judgement) {
 std::string check_lines(const Writer& writer, const CheckResult& result) {
   const bool enforced = result.not_enforced.empty();
   std::string label =
-      enforced ? fmt::format("{} {}", sign(result.judgement), to_string(result.judgement)) : "- not enforced";
+      enforced ? fmt::format("{} {}", table_sign(result.judgement), to_string(result.judgement)) : "- not enforced";
   label.append(kJudgementWidth - std::min(kJudgementWidth, columns(label)), ' ');
   std::string out = fmt::format("  {} {}", writer.judged(enforced ? result.judgement : Judgement::kInconclusive, label),
                                 escape_terminal(result.check));

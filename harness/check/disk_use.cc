@@ -12,7 +12,7 @@ namespace {
 
 constexpr double kMebibyte = 1024.0 * 1024.0;
 
-struct Look {
+struct DiskSample {
   Instant at;
   DiskReading reading;
 };
@@ -31,8 +31,8 @@ std::optional<std::uint64_t> take_number(std::string_view& text) {
   return number;
 }
 
-std::map<std::string, std::vector<Look>> looks_at(const History& history, const std::string& component) {
-  std::map<std::string, std::vector<Look>> looks;
+std::map<std::string, std::vector<DiskSample>> looks_at(const History& history, const std::string& component) {
+  std::map<std::string, std::vector<DiskSample>> looks;
   for (const Event& event : history.events) {
     if (event.kind != EventKind::kNote || !event.subject.starts_with(kDiskUseNote)) continue;
     const std::string node = event.subject.substr(kDiskUseNote.size());
@@ -50,9 +50,9 @@ Instant end_of_load(const History& history) {
   return end;
 }
 
-std::string course_of(const std::string& node, const std::vector<Look>& looks) {
-  const Look& first = looks.front();
-  const Look& last = looks.back();
+std::string course_of(const std::string& node, const std::vector<DiskSample>& looks) {
+  const DiskSample& first = looks.front();
+  const DiskSample& last = looks.back();
   const double more = mebibytes(last.reading.bytes) - mebibytes(first.reading.bytes);
   std::string text = fmt::format("{}: {:.0f} MiB at first, {:.0f} MiB at the end", node, mebibytes(first.reading.bytes),
                                  mebibytes(last.reading.bytes));

@@ -13,7 +13,7 @@ namespace chamber {
 namespace {
 
 // What there is in a history, of one workload or of all.
-struct Seen {
+struct Observed {
   std::set<Function> functions;
   std::set<std::string_view> workloads;
   bool lists = false;   // reads that show one
@@ -28,7 +28,7 @@ struct Seen {
   }
 };
 
-void look_into(const History& history, const Operation& transaction, Seen& seen) {
+void look_into(const History& history, const Operation& transaction, Observed& seen) {
   TransactionReader reader(history.payload_of(transaction));
   for (auto micro_op = reader.next(); micro_op; micro_op = reader.next()) {
     seen.appends = seen.appends || micro_op->kind == MicroOp::Kind::kAppend;
@@ -37,8 +37,8 @@ void look_into(const History& history, const Operation& transaction, Seen& seen)
   }
 }
 
-Seen look_at(const History& history, std::string_view workload) {
-  Seen seen;
+Observed look_at(const History& history, std::string_view workload) {
+  Observed seen;
   for (const Operation& operation : history.operations) {
     const std::string_view its = history.name(operation.workload);
     if (!workload.empty() && its != workload) continue;
@@ -58,7 +58,7 @@ Result<std::string> guess_model(const History& history, std::string_view workloa
   const auto unsure = [](std::string_view why) {
     return fail(ErrorKind::kInput, "say by which --model it is to be judged: {}", why);
   };
-  const Seen seen = look_at(history, workload);
+  const Observed seen = look_at(history, workload);
   if (seen.functions.empty()) return unsure("there is no operation in it that would tell");
   if (seen.workloads.size() > 1) {
     return unsure(

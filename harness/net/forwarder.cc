@@ -28,7 +28,7 @@ constexpr std::size_t kChunk = 64 * 1024;
 // So much of one direction is moved before the other connections have their turn.
 constexpr int kChunksPerTurn = 8;
 
-void set_no_delay(int fd) {
+void disable_nagle(int fd) {
   const int on = 1;
   setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));  // fails on a unix socket, which has no delay
 }
@@ -270,7 +270,7 @@ void Forwarder::Loop::make_room() {
 
 Result<void> Forwarder::Loop::open_connection(Id id, Fd client) {
   const SocketAddress& target = published_.at(id).target;
-  set_no_delay(client.get());
+  disable_nagle(client.get());
   Fd server(socket(target.family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   const bool begun =
       server.valid() && (connect(server.get(), target.data(), target.size()) == 0 || errno == EINPROGRESS);
@@ -280,7 +280,7 @@ Result<void> Forwarder::Loop::open_connection(Id id, Fd client) {
     reset_on_close(client.get());
     return fail_errno(reason, "connecting to {}", target.text());
   }
-  set_no_delay(server.get());
+  disable_nagle(server.get());
   const Id connection_id = next_id_++;
   constexpr std::uint32_t kEvents = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET;
   CHAMBER_CHECK(watch(client.get(), kEvents, tag(Kind::kConnection, connection_id)));
