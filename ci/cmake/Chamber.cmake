@@ -19,7 +19,7 @@ include(Libpqxx)
 pkg_check_modules(FUSE REQUIRED IMPORTED_TARGET fuse3>=3.10)
 pkg_check_modules(QUEUE REQUIRED IMPORTED_TARGET libnetfilter_queue libmnl)
 
-option(CHAMBER_JOINED "Compile the files of a target some at a time" ON)
+option(CHAMBER_JOINED "Compile several files together (a unity build)" ON)
 option(CHAMBER_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 
 # What every target of ours is compiled with. Per target, so that nothing leaks into what others build.
@@ -53,11 +53,11 @@ function(_chamber_headers target alike)
   endif()
 endfunction()
 
-# The files of a target are compiled some at a time, which takes the compiler half as long: headers cost more than what is
-# ours. For it their names at file scope differ.
-function(_chamber_join target)
+# Compiles FILES files of a target at a time, or all of them for 0. Otherwise more than half of the generated code would be
+# copies of the same templates. Names at file scope must therefore be unique within a folder.
+function(_chamber_join target files)
   if(CHAMBER_JOINED)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 6)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${files})
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   endif()
 endfunction()
@@ -72,11 +72,13 @@ if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
 endif()
 
+add_custom_target(benchmarks)  # not part of the default target
+
 function(_chamber_tests target label)
   cmake_parse_arguments(PARSE_ARGV 2 arg "OPTIMISED" "TIMEOUT" "SOURCES;LINKS;MAIN")
   add_executable(${target} ${arg_SOURCES})
   target_link_libraries(${target} PRIVATE chamber_options ${arg_LINKS} ${arg_MAIN})
-  _chamber_join(${target})
+  _chamber_join(${target} 6)
   # What a test calls is optimised; the test itself would take its compiler half as long again.
   if(arg_OPTIMISED)
     target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)  # with a sanitizer, too
@@ -89,12 +91,15 @@ function(_chamber_tests target label)
     DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
 endfunction()
 
-# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [IN_CELL] [HEAVY_TESTS]) for the folder whose CMakeLists.txt
-# calls it. With HEAVY_TESTS its tests are optimised, too: what they compute takes longer than the compiler, and the linker
+# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [HOT] [IN_CELL] [HEAVY_TESTS]) for the folder whose
+# CMakeLists.txt calls it.
+# HOT marks code that runs for every packet, disk call or recorded operation. A release build compiles it with -O2, and all
+# other code with -Og, which compiles much faster.
+# With HEAVY_TESTS its tests are optimised, too: what they compute takes longer than the compiler, and the linker
 # takes templates that a test and the library share from the test.
 # With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/local/in_cell.h).
 function(chamber_folder name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS")
   file(GLOB sources CONFIGURE_DEPENDS *.cc)
   set(tests ${sources})
   set(itests ${sources})
@@ -108,13 +113,17 @@ function(chamber_folder name)
   if(sources)
     add_library(${name} STATIC ${sources})
     target_link_libraries(${name} PUBLIC chamber_options ${arg_LINKS})
-    _chamber_join(${name})
+    _chamber_join(${name} 0)
+    if(arg_HOT)
+      set_property(GLOBAL APPEND PROPERTY chamber_hot_objects $<TARGET_OBJECTS:${name}>)
+    else()
+      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-Og>
+        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)  # GCC bug 105562, also at -Og
+    endif()
     if(arg_HEAVY_TESTS)
       target_compile_options(${name} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
-      _chamber_headers(${name} heavy)
-    else()
-      _chamber_headers(${name} library)
     endif()
+    _chamber_headers(${name} "library_${arg_HOT}_${arg_HEAVY_TESTS}")
   else()
     add_library(${name} INTERFACE)
     target_link_libraries(${name} INTERFACE chamber_options ${arg_LINKS})
@@ -140,7 +149,8 @@ function(chamber_folder name)
       MAIN ${itest_main})
   endif()
   if(benches)
-    add_executable(${name}_benches ${benches})
+    add_executable(${name}_benches EXCLUDE_FROM_ALL ${benches})
+    add_dependencies(benchmarks ${name}_benches)
     target_link_libraries(${name}_benches PRIVATE ${name} benchmark::benchmark_main)
   endif()
   if(CHAMBER_FUZZ)

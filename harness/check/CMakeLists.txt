@@ -1,1 +1,1 @@
-chamber_folder(chamber_check LINKS chamber_history HEAVY_TESTS)
+chamber_folder(chamber_check HOT LINKS chamber_history HEAVY_TESTS)

@@ -1,7 +1,10 @@
 chamber_folder(chamber_cli LINKS chamber_session chamber_mutants)
 find_package(CLI11 REQUIRED)
 target_link_libraries(chamber_cli PRIVATE CLI11::CLI11)
-add_executable(chamber main/main.cc)
+# The linker keeps the first copy of a template that it sees, so the objects that were compiled with -O2 go first.
+get_property(hot_objects GLOBAL PROPERTY chamber_hot_objects)
+add_executable(chamber ${hot_objects} main/main.cc)
+target_compile_options(chamber PRIVATE $<$<CONFIG:Release>:-Og>)
 target_link_libraries(chamber PRIVATE chamber_cli)
 add_dependencies(chamber chamber_keep)  # beside it: what kind cells take into their containers
 install(TARGETS chamber DESTINATION "${CHAMBER_LIBEXEC}")

@@ -1,1 +1,1 @@
-chamber_folder(chamber_disk LINKS chamber_base chamber_process PkgConfig::FUSE)
+chamber_folder(chamber_disk HOT LINKS chamber_base chamber_process PkgConfig::FUSE)
