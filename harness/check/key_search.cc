@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <mutex>
+#include <new>
 #include <numeric>
 #include <thread>
 #include <unordered_map>
@@ -42,7 +43,12 @@ class Turn {
     const auto& operations = partitions_[place].operations;
     const std::uint64_t each = std::max<std::uint64_t>(kLeastOperations, operations.size());
     const std::uint64_t most = steps_each_ > UINT64_MAX / each ? UINT64_MAX : steps_each_ * each;
-    const OrderAnswer answer = judge_.judge({operations, kNever, most}, meter_);
+    OrderAnswer answer;
+    try {
+      answer = judge_.judge({operations, kNever, most}, meter_);
+    } catch (const std::bad_alloc&) {  // in a helper thread it would abort the process
+      answer.end = SearchEnd::kOutOfMemory;
+    }
     ends_[i] = answer.end;
     if (answer.end != SearchEnd::kNotLinearizable) return;
     const std::scoped_lock lock(mutex_);

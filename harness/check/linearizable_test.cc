@@ -6,6 +6,7 @@
 #include <array>
 #include <iostream>
 
+#include "harness/check/key_search.h"
 #include "harness/check/test_histories.h"
 #include "harness/check/twins.h"
 
@@ -297,6 +298,17 @@ TEST(Linearizable, TheNumberOfThreadsDoesNotChangeTheAnswer) {
     EXPECT_EQ(many.summary, one.summary);
     EXPECT_EQ(many.evidence, one.evidence);
   }
+}
+
+TEST(KeySearch, GivesUpWhenAThreadRunsOutOfMemory) {
+  PartitionJudge judge;
+  judge.judge = [](const OrderQuestion&, Meter&) -> OrderAnswer { throw std::bad_alloc(); };
+  const std::vector<Partition> partitions(8);
+  Meter meter{Limits{}};
+  const KeySearch found = search_keys(judge, partitions, 4, meter);
+  EXPECT_FALSE(found.failed);
+  EXPECT_TRUE(found.gave_up);
+  EXPECT_EQ(found.why, Meter::kMemory);
 }
 
 }  // namespace
