@@ -164,6 +164,13 @@ TEST_F(KeptResults, WhatWasAcknowledgedIsThereOnce) {
   EXPECT_EQ(rows.size(), kept.size());
 }
 
+TEST_F(KeptResults, AnUnquotedAddressDoesNotShowItsPassword) {
+  const Ended ended = chamber({"--results", "host=127.0.0.1", "password=Zq7", "results", "list"});
+  EXPECT_EQ(ended.code, 2);
+  EXPECT_EQ((ended.out + ended.err).find("Zq7"), std::string::npos) << ended.err;
+  EXPECT_NE(ended.err.find("put it in quotes"), std::string::npos) << ended.err;
+}
+
 TEST_F(KeptResults, AVerdictIsItsOwnWhereResultsCantBeKept) {
   const fs::path scenario =
       write("small.yaml",

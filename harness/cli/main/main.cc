@@ -1,4 +1,5 @@
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
@@ -136,6 +137,14 @@ int main(int argc, char** argv) {
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
+    // The parser would quote the stray words, which may be the rest of an unquoted address with its password.
+    const auto names_results = [](const std::string& word) { return word.starts_with("--results"); };
+    if (problem.get_name() == "ExtrasError" && std::any_of(words.begin(), words.end(), names_results)) {
+      return chamber::report_error(
+          {chamber::ErrorKind::kInput,
+           "unexpected arguments, not shown because they may contain a password; if the address after --results has "
+           "spaces, put it in quotes"});
+    }
     return app.exit(problem) == 0 ? 0 : 2;
   }
   for (const std::string& given : arguments.servers) {
