@@ -35,7 +35,7 @@ runs:
           "${PACKAGES:-https://github.com/$REPOSITORY/releases/download/v$version}/$package"
         sha256sum --check <<<"$checksum"
         $as_root apt-get -q update
-        $as_root apt-get -q -y --no-install-recommends install "./$package"
+        $as_root apt-get -q -y --no-remove --no-install-recommends install "./$package"
         # Ubuntu 24.04 restricts user namespaces, and the package's AppArmor profile exempts chamber. A hosted runner is
         # discarded after the job, so there the restriction is lifted as well. Other machines keep their settings.
         if [ "${RUNNER_ENVIRONMENT:-}" = github-hosted ]; then
