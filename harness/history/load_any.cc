@@ -82,9 +82,10 @@ bool is_jepsen_json(std::string_view text) {
   const auto first = reader.next();
   if (!first || first->kind() != forms::Kind::kMap) return false;
   bool has_type = false;
-  for (auto it = first->begin(); it != first->end(); ++it) {
+  for (auto it = first->begin(); it != first->end();) {
     if ((*it).is("kind") || (*it).is("chamber")) return false;
     has_type = has_type || (*it).is("type");
+    ++it;  // to the key's value
     ++it;
   }
   return has_type;
