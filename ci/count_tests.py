@@ -1,7 +1,10 @@
-"""Counts what ci/test ran: the slowest, the failed, the skipped, those that passed at their second try only, and last the
-line "N passed, N failed, N skipped"."""
+"""Counts what ci/test ran: count_tests.py FOLDER [LABEL=MINIMUM…]. Prints the slowest, failed and skipped tests, those that
+needed a second try, and last the line "N passed, N failed, N skipped".
+
+With CHAMBER_REQUIRE_CAPABILITIES=1, a skipped test fails the run, and a label with too few passes counts as a failed test."""
 
 import collections.abc
+import os
 import pathlib
 import re
 import sys
@@ -41,11 +44,24 @@ def flakes_in(file: pathlib.Path) -> set[str]:
     return {f"{file.stem}: {name}" for name, outcome in outcomes if outcome != "Passed" and name in passed}
 
 
+def below_minimum(results: list[Result], minimums: list[str]) -> collections.abc.Iterator[str]:
+    for label, minimum in (text.split("=") for text in minimums):
+        passes = sum(status == "passed" and name.startswith(f"{label}: ") for status, _, name in results)
+        if passes < int(minimum):
+            yield f"{label}: {passes} passed, but at least {minimum} must"
+
+
 def main() -> None:
     folder = pathlib.Path(sys.argv[1])
     results = [result for file in sorted(folder.glob("*.xml")) for result in read_junit(file)]
     if (folder / "steps.tsv").exists():
         results += read_steps(folder / "steps.tsv")
+    strict = os.environ.get("CHAMBER_REQUIRE_CAPABILITIES") == "1"
+    for shortfall in list(below_minimum(results, sys.argv[2:])):
+        if strict:
+            results.append(("failed", 0, shortfall))
+        else:
+            print(f"warning: {shortfall} in CI")
 
     print(f"\nThe {SLOWEST_SHOWN} slowest:")
     for _, took, name in sorted(results, key=lambda result: -result[1])[:SLOWEST_SHOWN]:
@@ -59,7 +75,7 @@ def main() -> None:
     flakes = sorted(flake for file in folder.glob("*.txt") for flake in flakes_in(file))
     print(f"\nNeeded their second try: {', '.join(flakes) or 'none'}")
     print(f"{counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped")
-    sys.exit(1 if counts["failed"] or not counts["passed"] else 0)
+    sys.exit(1 if counts["failed"] or not counts["passed"] or (strict and counts["skipped"]) else 0)
 
 
 main()

@@ -18,19 +18,16 @@ install(FILES "${completion}/chamber.zsh" DESTINATION share/zsh/vendor-completio
 install(FILES "${completion}/chamber.fish" DESTINATION share/fish/vendor_completions.d)
 
 # Two scenarios of each family whose servers need not be asked for, as users run them: each in a cell of its own, one at a time.
-# The whole catalogue, healthy and broken, is the matrix `catalogue`: with it the tests would take half an hour longer.
-foreach(name IN ITEMS
-    vault-leader-killed postgres-primary-host-lost
-    unseal-with-wrong-shares audit-device-blocked
-    kv-rotated-without-redeploy certificate-expires
-    access-matrix audit-log-rotated
-    vault-restored-from-snapshot vault-rolled-back
-    steady-state slow-raft-link)
-  add_test(NAME "scenario.${name}"
-    COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")
-  set_tests_properties("scenario.${name}" PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON
-    SKIP_RETURN_CODE 4)  # inconclusive is neither a pass nor a fail: ctest tells it as skipped
-endforeach()
+# The matrix `catalogue` has all of them, healthy and broken. An inconclusive run exits with 4, which fails the test.
+function(scenario_tests label)
+  foreach(name IN LISTS ARGN)
+    add_test(NAME "scenario.${name}" COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")
+    set_tests_properties("scenario.${name}" PROPERTIES LABELS ${label} TIMEOUT 300 RUN_SERIAL ON)
+  endforeach()
+endfunction()
+scenario_tests(scenario vault-leader-killed postgres-primary-host-lost certificate-expires vault-restored-from-snapshot)
+scenario_tests(night unseal-with-wrong-shares audit-device-blocked kv-rotated-without-redeploy access-matrix
+  audit-log-rotated vault-rolled-back steady-state slow-raft-link)
 # No scenario of the catalogue may pass a mutant of its history. It needs no cell.
 add_test(NAME selftest.mutants COMMAND chamber selftest --mutants)
 set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
