@@ -32,7 +32,9 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
 }
 
 void add_extra_servers(const Stack& stack, std::set<std::string>& servers) {
-  for (const auto& versioned : stack.versions) servers.insert(stack.server(versioned.first));
+  for (const auto& versioned : stack.versions) {
+    if (versioned.first != "kubernetes") servers.insert(stack.server(versioned.first));  // that one is a node image
+  }
   servers.insert(stack.upgrades.begin(), stack.upgrades.end());
   if (stack.kms > 0) servers.insert(stack.server("local-kms"));
   if (stack.metrics > 0) {
