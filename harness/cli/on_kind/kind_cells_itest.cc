@@ -12,6 +12,7 @@
 #include "fixtures/kind/flows.h"
 #include "fixtures/kind/kubernetes_nodes.h"
 #include "harness/base/home.h"
+#include "harness/base/test_capability.h"
 #include "harness/cli/test_program.h"
 
 namespace chamber::test {
@@ -104,7 +105,7 @@ class KindCells : public ProgramTest {
 TEST_F(KindCells, AScenarioRunsUnchangedAndLeavesNothing) {
   // It cuts links as kind can, and has no budget that two cores might be too slow for beside a control plane.
   const Ended run = chamber({"run", "vault-leader-isolated", "--on", "kind"});
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
   EXPECT_TRUE(nothing_more_than(before_));
   EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("\"kind\""));
@@ -113,7 +114,7 @@ TEST_F(KindCells, AScenarioRunsUnchangedAndLeavesNothing) {
 
 TEST_F(KindCells, ADelayHoldsUpRequestsToAServiceAndTheirAnswers) {
   const Ended run = chamber({"run", "slow-database-link", "--on", "kind"});
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
   const nlohmann::json verdict = json_of(only_folder() / "verdict.json");
   double median = 0;
@@ -126,7 +127,7 @@ TEST_F(KindCells, ADelayHoldsUpRequestsToAServiceAndTheirAnswers) {
 
 TEST_F(KindCells, KubernetesEvictsPodsAsTheirBudgetLetsIt) {
   const Ended run = chamber({"run", "pod-evicted", "--on", "kind"});
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
   EXPECT_THAT(run.out, HasSubstr("upheld evict_pod"));
   EXPECT_TRUE(nothing_more_than(before_));
@@ -137,7 +138,7 @@ TEST_F(KindCells, KubernetesEvictsPodsAsTheirBudgetLetsIt) {
 
 TEST_F(KindCells, AWholeKubernetesNodeStopsAndComesBack) {
   const Ended run = chamber({"run", "kubernetes-node-stopped", "--on", "kind"});
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
   EXPECT_THAT(run.err, HasSubstr("processes before, 0 now"));
   EXPECT_TRUE(nothing_more_than(before_));
@@ -336,7 +337,7 @@ TEST_F(KindCells, ATeamsOwnVaultIsFoundAndTested) {
   const Ended run = chamber({"run", "vault-leader-isolated", "--on", (root_ / "team/platform.yaml").string()});
   EXPECT_EQ(text_of(kubeconfig), "the team's own\n");
   EXPECT_TRUE(nothing_more_than(before_));
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
   const std::string record = text_of(only_folder() / "run.json");
   EXPECT_THAT(record, HasSubstr("clients go to vault-active.vault.svc:8200"));
@@ -367,7 +368,7 @@ source:
             "20/s}]\nduration: 24s\nchecks: [{linearizable: vault.register}]\n");
   const Ended run = chamber({"run", scenario, "--set", faults, "--on", platform});
   EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("its keys are in init.json"));
-  if (starved(run)) GTEST_SKIP() << run.out;
+  if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
 }
 
