@@ -4,7 +4,7 @@
 #   x_fuzz.cc -> one libFuzzer program each, with the preset "fuzz"
 include(GoogleTest)
 find_package(Threads REQUIRED)
-find_package(Boost 1.74 REQUIRED)
+find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(tl-expected REQUIRED)
