@@ -1,5 +1,4 @@
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
@@ -19,6 +18,16 @@
 namespace {
 
 using chamber::Arguments;
+
+// An unquoted `--results host=… password=…` leaves the password as an argument, which an error message would quote.
+bool has_stray_password(const std::vector<std::string>& words) {
+  bool after_results = false;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    if (after_results && words[i - 1] != "--results" && words[i].starts_with("password=")) return true;
+    after_results = after_results || words[i].starts_with("--results");
+  }
+  return false;
+}
 
 int check(const CLI::App& app, Arguments& a) {
   a.judge.common = a.common;
@@ -134,17 +143,13 @@ int main(int argc, char** argv) {
   if (words.size() > 1 && words[0] == "complete" && words[1] == "--") {
     return chamber::complete_command(app, {words.begin() + 2, words.end()});
   }
+  if (has_stray_password(words)) {
+    return chamber::report_error(
+        {chamber::ErrorKind::kInput, "the address after --results is split into several arguments; put it in quotes"});
+  }
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
-    // The parser would quote the stray words, which may be the rest of an unquoted address with its password.
-    const auto names_results = [](const std::string& word) { return word.starts_with("--results"); };
-    if (problem.get_name() == "ExtrasError" && std::any_of(words.begin(), words.end(), names_results)) {
-      return chamber::report_error(
-          {chamber::ErrorKind::kInput,
-           "unexpected arguments, not shown because they may contain a password; if the address after --results has "
-           "spaces, put it in quotes"});
-    }
     return app.exit(problem) == 0 ? 0 : 2;
   }
   for (const std::string& given : arguments.servers) {
