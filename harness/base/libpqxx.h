@@ -1,7 +1,7 @@
 // Includes libpqxx so that its headers match the installed library. Include this instead of <pqxx/pqxx>.
 //
-// Under C++20 the headers of 7.8 add a std::source_location parameter to every exception constructor. A library that was
-// built as C++17, like Ubuntu 24.04's, lacks those constructors. ci/cmake/Libpqxx.cmake detects that case.
+// Under C++20 the headers of 7.8 add a std::source_location parameter to every exception constructor. A library that
+// was built as C++17, like Ubuntu 24.04's, lacks those constructors. ci/cmake/Libpqxx.cmake detects that case.
 #pragma once
 
 #include <version>
