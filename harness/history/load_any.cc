@@ -110,7 +110,7 @@ Result<Imported> read_text(std::string_view text, std::string_view name) {
 
 Result<Imported> load_by_content(const std::filesystem::path& path) {
   std::array<char, format::kMagic.size()> start{};
-  // What is read from a pipe here would be missing later.
+  // Reading from a pipe here would consume bytes that are needed later.
   if (std::error_code unknown; std::filesystem::is_regular_file(path, unknown)) {
     std::ifstream(path, std::ios::binary).read(start.data(), start.size());
   }

@@ -84,7 +84,7 @@ void add_source(const kubernetes::Source& source, const kubernetes::PlatformFile
 }
 
 kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
-  // What is wrong with the images is reported when the cluster is to be made.
+  // Problems with the images are reported when the cluster is created.
   const kind::NodeChoice node = kind::choose_node("", surroundings).value_or(kind::NodeChoice{});
   kind::ImageCatalogue images = node.built.value_or(kind::ImageCatalogue{});
   images.kubernetes = node.kubernetes;
