@@ -33,10 +33,16 @@ def reached_from(library: str) -> frozenset[str]:
     return frozenset(reached)
 
 
+def library_of(folder: pathlib.Path) -> tuple[str, frozenset[str]] | None:
+    """A subfolder belongs to the library of the nearest folder above it that has a CMakeLists.txt."""
+    nearest = next((above for above in (folder, *folder.parents) if (above / "CMakeLists.txt").exists()), None)
+    return folders().get(nearest) if nearest else None
+
+
 def wrong_include(path: pathlib.Path, line: str) -> str | None:
     """What to say of a line that includes from a folder which is not below its own; None when there is nothing to say."""
     include = INCLUDE.match(line)
-    own, other = folders().get(path.parent), folders().get(pathlib.Path(include[1])) if include else None
+    own, other = library_of(path.parent), library_of(pathlib.Path(include[1])) if include else None
     if own is None or other is None or other[0] in reached_from(own[0]):
         return None
     return f"{own[0]} doesn't link {other[0]}: {include[1]} is no layer below this one" if include else None
