@@ -60,7 +60,7 @@ struct RunRecord {
     std::string proof;     // what was measured; empty: not proven
     double ttl_s = 0;      // after which it would have been undone whatever happened
   };
-  // What clients of a workload got outside of declared faults (harness/check/service.h).
+  // What clients of a workload got outside of declared faults (harness/check/service/service.h).
   struct Service {
     std::string workload;
     std::uint64_t operations = 0;

@@ -4,8 +4,8 @@
 #include <array>
 #include <limits>
 
-#include "harness/check/alerted.h"
-#include "harness/check/disk_use.h"
+#include "harness/check/service/alerted.h"
+#include "harness/check/service/disk_use.h"
 #include "harness/history/reader.h"
 
 namespace chamber {

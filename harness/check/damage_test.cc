@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "harness/check/judge.h"
-#include "harness/check/test_histories.h"
+#include "harness/check/testing/test_histories.h"
 #include "harness/history/reader.h"
 #include "harness/history/test_files.h"
 

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "harness/check/availability.h"
-#include "harness/check/latency.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/run_facts.h"
-#include "harness/check/test_histories.h"
+#include "harness/check/service/availability.h"
+#include "harness/check/service/latency.h"
+#include "harness/check/testing/test_histories.h"
 
 namespace chamber {
 namespace {

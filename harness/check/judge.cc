@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <array>
 
-#include "harness/check/bank.h"
-#include "harness/check/linearizable.h"
-#include "harness/check/monotonic_reads.h"
-#include "harness/check/no_lost_acks.h"
-#include "harness/check/set_full.h"
-#include "harness/check/staleness.h"
-#include "harness/check/transactions.h"
+#include "harness/check/linearizability/linearizable.h"
+#include "harness/check/safety/monotonic_reads.h"
+#include "harness/check/safety/no_lost_acks.h"
+#include "harness/check/safety/set_full.h"
+#include "harness/check/safety/staleness.h"
+#include "harness/check/transactions/bank.h"
+#include "harness/check/transactions/transactions.h"
 
 namespace chamber {
 namespace {

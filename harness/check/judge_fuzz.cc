@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "harness/check/judge.h"
-#include "harness/check/twins.h"
+#include "harness/check/testing/twins.h"
 #include "harness/history/crc32c.h"
 #include "harness/history/format.h"
 #include "harness/history/jsonl.h"

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "harness/check/kv_histories.h"
-#include "harness/check/linearizable.h"
-#include "harness/check/peer_judge.h"
-#include "harness/check/test_histories.h"
+#include "harness/check/linearizability/linearizable.h"
+#include "harness/check/testing/kv_histories.h"
+#include "harness/check/testing/peer_judge.h"
+#include "harness/check/testing/test_histories.h"
 
 namespace chamber {
 namespace {

@@ -6,10 +6,10 @@
 #include <optional>
 #include <utility>
 
-#include "harness/check/free_clients.h"
+#include "harness/check/noise/free_clients.h"
+#include "harness/check/noise/shared_processors.h"
+#include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
-#include "harness/check/shared_processors.h"
-#include "harness/check/starvation.h"
 
 namespace chamber {
 namespace {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
-#include "harness/check/starvation.h"
-#include "harness/check/test_histories.h"
+#include "harness/check/testing/test_histories.h"
 
 namespace chamber {
 namespace {

@@ -12,7 +12,7 @@
 #include "chaos/draw.h"
 #include "fixtures/platform/platform.h"
 #include "harness/base/fd.h"
-#include "harness/check/transactions.h"
+#include "harness/check/transactions/transactions.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/complete_names.h"
 #include "harness/history/test_files.h"

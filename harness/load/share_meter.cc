@@ -8,7 +8,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "harness/check/shared_processors.h"
+#include "harness/check/noise/shared_processors.h"
 
 namespace chamber::load {
 namespace {

@@ -1,5 +1,5 @@
 // How many threads were ready for each processor of the machine, over time. What it means for a verdict:
-// harness/check/shared_processors.h.
+// harness/check/noise/shared_processors.h.
 #pragma once
 
 #include <cstdint>

@@ -17,9 +17,9 @@
 
 #include "harness/base/fd.h"
 #include "harness/base/proc.h"
-#include "harness/check/busy_servers.h"
-#include "harness/check/shared_processors.h"
-#include "harness/check/starvation.h"
+#include "harness/check/noise/busy_servers.h"
+#include "harness/check/noise/shared_processors.h"
+#include "harness/check/noise/starvation.h"
 
 namespace chamber::load {
 namespace {

@@ -1,5 +1,5 @@
 // Watches whether the machine gives the harness and its cell their CPU time, and records each stretch in which it did
-// not. How a stretch stands in the history, and what it means for a verdict: harness/check/starvation.h.
+// not. How a stretch stands in the history, and what it means for a verdict: harness/check/noise/starvation.h.
 //
 // Two measurements:
 // - A thread that sleeps as those of the load do is woken every 10 ms. When it wakes 50 ms late or more, the harness
@@ -80,7 +80,7 @@ class CpuReader {
 };
 
 // The threads, running or ready, for each CPU, of the nodes that each used a quarter of the machine or more between two
-// readings that are `length` apart. Zero when no node did. See harness/check/busy_servers.h.
+// readings that are `length` apart. Zero when no node did. See harness/check/noise/busy_servers.h.
 [[nodiscard]] double busy_threads_per_cpu(const CpuAccounts& before, const CpuAccounts& after, Duration length);
 
 // What is made of the measurements. Measurements that follow each other and all tell of starvation are one stretch.

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "harness/check/errors.h"
+#include "harness/check/service/errors.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/mutants/mutator.h"
 

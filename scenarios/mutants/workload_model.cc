@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "harness/check/bank.h"
-#include "harness/check/valid_reads.h"
+#include "harness/check/safety/valid_reads.h"
+#include "harness/check/transactions/bank.h"
 #include "harness/history/transaction.h"
 
 namespace chamber::mutants {

@@ -8,7 +8,7 @@
 #include "fixtures/metrics/metrics.h"
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
-#include "harness/check/alerted.h"
+#include "harness/check/service/alerted.h"
 
 namespace chamber {
 namespace {

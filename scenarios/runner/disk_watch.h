@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "harness/cell/substrate.h"
-#include "harness/check/disk_use.h"
+#include "harness/check/service/disk_use.h"
 #include "harness/history/recorder.h"
 #include "scenarios/language/plan.h"
 

@@ -14,7 +14,7 @@
 #include "fixtures/identity/identity.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
-#include "harness/check/no_server.h"
+#include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/language/cell_stack.h"
 #include "scenarios/runner/broken_parts.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "fixtures/platform/platform.h"
-#include "harness/check/service.h"
+#include "harness/check/service/service.h"
 #include "harness/check/verdict.h"
 #include "harness/load/open_loop.h"
 #include "scenarios/language/plan.h"

@@ -4,8 +4,8 @@
 
 #include <cstdlib>
 
-#include "harness/check/refused.h"
-#include "harness/check/test_histories.h"
+#include "harness/check/service/refused.h"
+#include "harness/check/testing/test_histories.h"
 
 namespace chamber {
 namespace {

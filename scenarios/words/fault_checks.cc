@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <map>
 
-#include "harness/check/alerted.h"
-#include "harness/check/lost_since.h"
 #include "harness/check/run_facts.h"
+#include "harness/check/safety/lost_since.h"
+#include "harness/check/service/alerted.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "harness/check/transactions.h"
+#include "harness/check/transactions/transactions.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {

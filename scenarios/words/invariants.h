@@ -13,7 +13,7 @@ struct Invariant {
   CheckEntry check;
   std::string not_guaranteed = {};  // why the stack does not guarantee it; empty when it does
   bool needs_replication = false;   // it holds only if PostgreSQL's commits survive a failover
-  std::string rollback = {};        // a kind of fault that takes back writes by design: harness/check/rollback.h
+  std::string rollback = {};        // a kind of fault that takes back writes by design: harness/check/safety/rollback.h
 };
 
 // Without those for which the plan lists a check that is at least as strict.

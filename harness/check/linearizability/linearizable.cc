@@ -1,0 +1,197 @@
+#include "harness/check/linearizability/linearizable.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "harness/check/linearizability/counterexample.h"
+#include "harness/check/linearizability/key_search.h"
+#include "harness/check/linearizability/model_judges.h"
+#include "harness/check/linearizability/multi_register_model.h"
+#include "harness/check/safety/failed_but_seen.h"
+
+namespace chamber {
+namespace {
+
+constexpr std::array<std::string_view, 5> kModelNames = {"register", "kv", "set", "queue", "multi-register"};
+
+// What a model is made of, for the parts that don't care which it is.
+struct ModelParts {
+  PartitionJudge judge;
+  std::vector<Function> functions;  // that it has
+  std::vector<Function> lookers;    // without one of these that is ok, nothing was judged
+};
+
+ModelParts parts_of(const LinearizableOptions& options, const History& history) {
+  switch (options.model) {
+    case Model::kRegister:
+      return {register_judge(),
+              {Function::kRead, Function::kWrite, Function::kCas, Function::kDelete},
+              {Function::kRead, Function::kCas}};
+    case Model::kKv:
+      return {kv_judge(history), {Function::kRead, Function::kWrite, Function::kAppend}, {Function::kRead}};
+    case Model::kSet:
+      return {set_judge(history), {Function::kRead, Function::kAdd, Function::kRemove}, {Function::kRead}};
+    case Model::kQueue:
+      return {queue_judge(), {Function::kEnqueue, Function::kDequeue}, {Function::kDequeue}};
+    case Model::kMultiRegister:
+      return {multi_register_judge(history, options.time), {Function::kTxn}, {Function::kTxn}};
+  }
+  return {};
+}
+
+bool has(const std::vector<Function>& functions, Function function) {
+  return std::find(functions.begin(), functions.end(), function) != functions.end();
+}
+
+// A value that is not of the model's kind would be taken for none: whoever wrote a list would have written nothing.
+std::optional<std::string_view> misshapen(const History& history, Model model, const Operation& operation) {
+  if (model == Model::kMultiRegister) {
+    if (MultiRegisterModel::traits(history, operation).registers) return std::nullopt;
+    return "a transaction on registers writes and reads single values";
+  }
+  const bool element = operation.function == Function::kAdd || operation.function == Function::kRemove ||
+                       operation.function == Function::kEnqueue;
+  if (element && !operation.value) return "an element has a value";
+  const bool may_be_list = model == Model::kSet && operation.function == Function::kRead;
+  if (operation.payload_size > 0 && !may_be_list) return "only the read of a set shows a list";
+  return std::nullopt;
+}
+
+// Of more operations than can be looked at (shrinking came to its limit), the last: the conflict is at the end.
+std::vector<Bar> draw(const History& history, std::span<const Operation* const> operations,
+                      const OperationList& order) {
+  constexpr std::size_t kMostBars = 100;
+  std::vector<Bar> bars;
+  for (const Operation* operation : operations.last(std::min(kMostBars, operations.size()))) {
+    Bar bar;
+    bar.process = operation->process;
+    bar.label = history.call(*operation);
+    bar.start = operation->start - history.origin;
+    if (operation->end != kNever) bar.end = operation->end - history.origin;
+    bar.outcome = to_string(operation->outcome);
+    const auto place = std::find(order.begin(), order.end(), operation);
+    if (place != order.end()) bar.rank = static_cast<std::uint32_t>(place - order.begin());
+    bars.push_back(std::move(bar));
+  }
+  return bars;
+}
+
+void explain_failed_but_seen(const History& history, const FailedButSeen& found, CheckResult& result) {
+  const Operation& failed = *found.failed.front();
+  result.summary = fmt::format("{} had failed, and {} saw it", history.call(failed), history.call(*found.look));
+  for (const Operation* operation : found.failed) result.evidence.push_back(history.describe(*operation));
+  result.evidence.push_back(history.describe(*found.look));
+  OperationList shown = found.failed;
+  shown.push_back(found.look);
+  result.drawing = draw(history, shown, {});
+}
+
+// `steps`: what the verdict took. Twice as much is what the help for the reader may take, and in any case what finds
+// the end of the shortest prefix by halves.
+void explain(const History& history, const ModelParts& parts, const Partition& partition, const Limits& limits,
+             std::uint64_t steps, CheckResult& result) {
+  constexpr std::size_t kMostLines = 40;
+  constexpr std::uint64_t kLeastSteps = 30'000;
+  constexpr std::uint64_t kStepsPerOperation = 32;
+  const std::uint64_t most_steps = kLeastSteps + kStepsPerOperation * partition.operations.size() + 2 * steps;
+  const Counterexample example = find_counterexample(parts.judge, partition.operations, limits, most_steps);
+  const std::string key = history.key_text(partition.key);
+  const bool transactions = partition.operations.front()->function == Function::kTxn;
+  const std::string where = transactions && partition.key == 0 ? "" : fmt::format(" on key {}", key);
+  result.summary = fmt::format("no order of the {}{} explains what {} clients saw up to {}",
+                               transactions ? "transactions" : "operations", where, transactions ? "their" : "its",
+                               history.when(example.until));
+  result.evidence.push_back(fmt::format("{} operations conflict, of the {}{}{}:", example.operations.size(),
+                                        partition.operations.size(), where,
+                                        example.smallest ? "" : " (fewer might do: not all was tried)"));
+  for (const Operation* operation : example.operations) {
+    if (result.evidence.size() > kMostLines) {
+      result.evidence.emplace_back("…");
+      break;
+    }
+    result.evidence.push_back(history.describe(*operation));
+  }
+  std::string order;
+  for (std::size_t i = 0; i < std::min(kMostLines, example.longest.size()); ++i) {
+    if (!order.empty()) order += ", ";
+    order += history.call(*example.longest[i]);
+  }
+  if (example.longest.size() > kMostLines) order += fmt::format(", … {} in all", example.longest.size());
+  result.evidence.push_back(fmt::format("the longest order that was found: {}", order.empty() ? "none" : order));
+  result.drawing = draw(history, example.operations, example.longest);
+}
+
+}  // namespace
+
+std::string_view to_string(Model model) {
+  return kModelNames.at(static_cast<std::size_t>(model));
+}
+
+std::optional<Model> model_from(std::string_view text) {
+  const auto found = std::find(kModelNames.begin(), kModelNames.end(), text);
+  if (found == kModelNames.end()) return std::nullopt;
+  return static_cast<Model>(found - kModelNames.begin());
+}
+
+CheckResult check_linearizable(const History& history, const LinearizableOptions& options) {
+  const Instant started = now();
+  CheckResult result;
+  result.check = options.workload.empty() ? "linearizable" : fmt::format("linearizable {}", options.workload);
+  const ModelParts parts = parts_of(options, history);
+
+  const auto workload = options.workload.empty() ? std::nullopt : history.find_name(options.workload);
+  OperationList operations;
+  std::uint64_t looked = 0;
+  for (const Operation& operation : history.operations) {
+    if (!options.workload.empty() && operation.workload != workload) continue;
+    if (!has(parts.functions, operation.function)) {
+      result.summary = fmt::format("a {} has no {}: {}", to_string(options.model), to_string(operation.function),
+                                   history.describe(operation));
+      return result;
+    }
+    if (const auto wrong = misshapen(history, options.model, operation)) {
+      result.summary = fmt::format("{}: {}", *wrong, history.describe(operation));
+      return result;
+    }
+    operations.push_back(&operation);
+    if (operation.outcome != Outcome::kOk) continue;
+    ++result.operations;
+    const bool blind = operation.function == Function::kTxn && !MultiRegisterModel::traits(history, operation).sees;
+    if (has(parts.lookers, operation.function) && !blind) ++looked;
+  }
+  if (result.operations < options.least_operations || looked == 0) {
+    result.summary = fmt::format("{} operations were ok, {} of them looked at what is there: too few to judge",
+                                 result.operations, looked);
+    return result;
+  }
+
+  const Partitions partitions = partition_by_key(operations);
+  Meter meter(options.limits);
+  const KeySearch found = search_keys(parts.judge, partitions.partitions, options.limits.threads, meter);
+  if (found.failed) {
+    result.judgement = Judgement::kFail;
+    const Partition& partition = partitions.partitions[*found.failed];
+    if (const auto seen = find_failed_but_seen(history, options.model, partition.operations)) {
+      explain_failed_but_seen(history, *seen, result);
+    } else {
+      Limits limits = options.limits;
+      limits.time = options.explanation;
+      explain(history, parts, partition, limits, found.steps, result);
+    }
+  } else if (found.gave_up) {
+    result.summary =
+        fmt::format("gave up on key {} at {}", history.key_text(partitions.partitions[*found.gave_up].key), found.why);
+  } else {
+    result.judgement = Judgement::kPass;
+    result.summary =
+        fmt::format("{} operations on {} keys have an order", result.operations, partitions.partitions.size());
+  }
+  result.took = now() - started;
+  return result;
+}
+
+}  // namespace chamber

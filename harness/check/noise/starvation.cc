@@ -1,0 +1,117 @@
+#include "harness/check/noise/starvation.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/check/noise/busy_servers.h"
+#include "harness/check/noise/slow_clock.h"
+#include "harness/check/service/errors.h"
+
+namespace chamber {
+namespace {
+
+constexpr std::size_t kMostText = 200;
+
+// At least half of the operation's time must have been starved. Then a starved second explains the operations of one
+// second, however long their timeout is, and many short delays explain no timeout.
+bool explains(const std::vector<Window>& windows, Instant start, Instant end) {
+  Duration starved{};
+  for (const Window& window : windows) {
+    const Instant from = std::max(window.from, start);
+    const Instant to = std::min(window.to, end);
+    if (to < from) continue;
+    if (end == start) return true;
+    starved += to - from;
+  }
+  return starved > Duration{} && 2 * starved >= end - start;
+}
+
+}  // namespace
+
+std::vector<Window> starved_windows(const History& history) {
+  std::vector<Window> windows;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kNote || !event.subject.starts_with(kStarved)) continue;
+    if (event.detail == kStarvedBegins) {
+      windows.push_back({event.at, kNever, event.subject});
+      continue;
+    }
+    const auto open = std::find_if(windows.rbegin(), windows.rend(), [&](const Window& window) {
+      return window.to == kNever && window.what == event.subject;
+    });
+    if (open == windows.rend()) continue;
+    open->to = event.at;
+    open->what = fmt::format("{}: {}", event.subject.substr(kStarved.size()), event.detail);
+  }
+  // The harness also wakes late when a server under test uses up the CPUs.
+  const std::vector<BusyServers> busy = busy_servers(history);
+  std::erase_if(windows, [&](const Window& window) {
+    return window.what.starts_with("harness") && std::ranges::any_of(busy, [&](const BusyServers& stretch) {
+             return window.from >= stretch.from && window.from < stretch.to;
+           });
+  });
+  std::vector<Window> merged;
+  for (Window& window : windows) {
+    if (window.to == kNever) window.to = std::max(window.from, history.complete_until);
+    if (merged.empty() || window.from > merged.back().to) {
+      merged.push_back(std::move(window));
+      continue;
+    }
+    merged.back().to = std::max(merged.back().to, window.to);
+    // What was measured changes little from second to second.
+    if (merged.back().what.size() < kMostText) merged.back().what += "; " + window.what;
+  }
+  return merged;
+}
+
+History without_starved_time(const History& history, const std::vector<Window>& starved, std::string_view error,
+                             const NoServer& no_server) {
+  std::vector<SlowStretch> still;
+  for (const Window& window : starved) still.push_back({window.from, window.to, 0});
+  History calm = history;
+  std::erase_if(calm.operations, [&](const Operation& operation) {
+    if (served(history, operation) || !(error.empty() || error_class(history, operation) == error)) return false;
+    if (no_server.throughout(operation)) return false;
+    return explains(starved, operation.intended, std::min(operation.end, history.complete_until));
+  });
+  SlowClock(std::move(still)).apply(calm);
+  return calm;
+}
+
+CheckResult starvation_facts(const History& history, const std::vector<Window>& starved) {
+  constexpr std::size_t kMostLines = 10;
+  CheckResult result;
+  result.check = "harness in time";
+  result.judgement = Judgement::kPass;
+  if (starved.empty()) {
+    const bool ours = std::any_of(history.events.begin(), history.events.end(),
+                                  [](const Event& event) { return event.kind == EventKind::kLoadStart; });
+    result.summary = ours ? "the machine gave the run its time"
+                          : "whoever recorded this did not say whether the machine gave it its time";
+    return result;
+  }
+  Duration sum{};
+  std::vector<const Window*> longest;
+  for (const Window& window : starved) {
+    sum += window.to - window.from;
+    longest.push_back(&window);
+  }
+  std::stable_sort(longest.begin(), longest.end(),
+                   [](const Window* a, const Window* b) { return a->to - a->from > b->to - b->from; });
+  result.summary =
+      fmt::format("starved of CPU for {} of {}, the longest stretch {}", human(sum),
+                  human(history.complete_until - history.origin), human(longest.front()->to - longest.front()->from));
+  for (const Window* window : longest) {
+    if (result.evidence.size() == kMostLines) {
+      result.evidence.push_back(fmt::format("… {} stretches in all", starved.size()));
+      break;
+    }
+    result.evidence.push_back(
+        fmt::format("{} at {}: {}", human(window->to - window->from), history.when(window->from), window->what));
+  }
+  return result;
+}
+
+}  // namespace chamber

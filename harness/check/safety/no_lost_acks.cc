@@ -1,0 +1,215 @@
+#include "harness/check/safety/no_lost_acks.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+#include "harness/check/enough_seen.h"
+#include "harness/check/safety/key_record.h"
+#include "harness/check/safety/write_fates.h"
+
+namespace chamber {
+namespace {
+
+bool shows_list(const Operation& read) {
+  return read.payload_size > 0 || !read.value;
+}
+
+class LostAcks {
+ public:
+  LostAcks(const History& history, const NoLostAcksOptions& options) : history_(history), options_(options) {}
+
+  CheckResult judge() {
+    result_.check = fmt::format("no_lost_acks {}", options_.workload);
+    for (const auto& [number, record] : records_by_key(history_, options_.workload)) judge_key(number, record);
+    if (result_.operations < std::max<std::uint64_t>(1, options_.least_operations)) {
+      result_.summary = fmt::format("{} operations were acknowledged: too few to judge", result_.operations);
+      result_.evidence.clear();
+      return std::move(result_);
+    }
+    conclude();
+    return std::move(result_);
+  }
+
+ private:
+  void judge_key(std::uint64_t number, const KeyRecord& record) {
+    if (unjudged_.empty()) unjudged_ = why_unjudged(history_, number, record).value_or("");
+    bool written = false;
+    Instant last_acknowledged;
+    for (const auto* operations : {&record.elements, &record.writes}) {
+      for (const Operation* operation : *operations) {
+        written = written || operation->outcome != Outcome::kFail;
+        if (operation->outcome != Outcome::kOk) continue;
+        ++result_.operations;
+        last_acknowledged = std::max(last_acknowledged, operation->end);
+      }
+    }
+    const bool left = std::any_of(record.reads.begin(), record.reads.end(), [&](const Operation* read) {
+      return read->final && read->start >= last_acknowledged;
+    });
+    if (written && !left) unread_.push_back(number);
+    if (!record.elements.empty()) judge_elements(record);
+    if (!record.writes.empty()) judge_writes(record);
+  }
+
+  // What the last reads of a key show of its elements.
+  struct Shown {
+    std::unordered_set<std::int64_t> elements;
+    const Operation* last = nullptr;
+  };
+  Shown last_shown(const KeyRecord& record) const {
+    Shown lists;
+    Shown singles;
+    for (const Operation* read : record.reads) {  // by start
+      if (!read->final && !options_.every_read) continue;
+      if (shows_list(*read)) {
+        lists.last = read;
+      } else if (read->final) {
+        singles.elements.insert(*read->value);
+        singles.last = read;
+      }
+    }
+    if (lists.last == nullptr) return singles;
+    for (const std::int64_t value : elements_of(history_, *lists.last)) lists.elements.insert(value);
+    return lists;
+  }
+
+  void judge_elements(const KeyRecord& record) {
+    const Shown shown = last_shown(record);
+    for (const Operation* operation : record.elements) {
+      const bool there = shown.elements.contains(*operation->value);
+      if (operation->outcome == Outcome::kUnknown && there) ++recovered_;
+      if (operation->outcome != Outcome::kOk) continue;
+      const bool looked_for = shown.last != nullptr && operation->end <= shown.last->start;
+      // Where elements are removed, one that is not there may be gone rightly.
+      if (looked_for && (there || record.removals.empty())) ++looked_for_;
+      if (looked_for && !there && record.removals.empty()) note(lost_, "lost", *operation);
+    }
+    judge_shown(record);
+  }
+
+  // What stands in final reads and should not.
+  void judge_shown(const KeyRecord& record) {
+    std::map<std::int64_t, std::uint64_t> most;  // how often each stands in one read
+    const Operation* any = nullptr;
+    for (const Operation* read : record.reads) {
+      if (!read->final) continue;
+      any = read;
+      std::unordered_map<std::int64_t, std::uint64_t> in_one;
+      for (const std::int64_t value : elements_of(history_, *read)) {
+        most[value] = std::max(most[value], ++in_one[value]);
+      }
+    }
+    if (any == nullptr) return;
+    struct Tries {
+      const Operation* last = nullptr;
+      std::uint64_t possible = 0;
+    };
+    std::unordered_map<std::int64_t, Tries> tries;
+    for (const Operation* operation : record.elements) {
+      Tries& of_value = tries[*operation->value];
+      of_value.last = operation;
+      of_value.possible += operation->outcome == Outcome::kFail ? 0 : 1;
+    }
+    for (const auto& [value, count] : most) {
+      const auto tried = tries.find(value);
+      if (tried == tries.end()) {
+        ++invented_;
+        evidence(fmt::format("invented: {} is in a final read of key {}, and nobody wrote it",
+                             history_.value_text(value), history_.key_text(any->key)));
+      } else if (tried->second.possible == 0) {
+        note(invented_, "there although it failed", *tried->second.last);
+      } else if (options_.duplicates_fail && count > tried->second.possible) {
+        note(duplicated_, fmt::format("there {} times", count), *tried->second.last);
+      }
+    }
+  }
+
+  void judge_writes(const KeyRecord& record) {
+    for (const WriteFate& fate : write_fates(record, options_.every_read)) {
+      looked_for_ += fate.fate == Fate::kNeverRead ? 0 : 1;
+      if (fate.fate == Fate::kLost) {
+        note(lost_, "lost", *fate.write);
+        evidence("  not shown by " + history_.describe(*fate.missed_by));
+      }
+      if (fate.fate != Fate::kStale) continue;
+      ++missing_;
+      if (longest_missing_.write == nullptr || fate.missing > longest_missing_.missing) longest_missing_ = fate;
+    }
+    for (const Operation* read : record.reads) {
+      if (read->final && !may_be_there(record, *read)) note(invented_, "invented: nobody wrote what it shows", *read);
+    }
+  }
+
+  static bool may_be_there(const KeyRecord& record, const Operation& read) {
+    if (!read.value) return true;  // at first there was nothing
+    return std::any_of(record.writes.begin(), record.writes.end(), [&](const Operation* write) {
+      return write->outcome != Outcome::kFail && left_by(*write) == read.value && write->start <= read.end;
+    });
+  }
+
+  void note(std::uint64_t& counter, std::string_view what, const Operation& operation) {
+    ++counter;
+    evidence(fmt::format("{}: {}", what, history_.describe(operation)));
+  }
+  void evidence(std::string line) {
+    if (result_.evidence.size() < kMostEvidence) result_.evidence.push_back(std::move(line));
+  }
+
+  void conclude() {
+    const std::uint64_t wrong = lost_ + invented_ + duplicated_;
+    const std::uint64_t replaced = result_.operations - looked_for_;
+    result_.summary = fmt::format(
+        "of {} acknowledged {} were looked for: {} lost, {} invented, {} duplicated; {} unknown ones were done",
+        result_.operations, looked_for_, lost_, invented_, duplicated_, recovered_);
+    if (replaced > 0) result_.summary += fmt::format("; {} were replaced before anybody looked", replaced);
+    if (wrong > kMostEvidence) result_.evidence.push_back(fmt::format("… {} in all", wrong));
+    tell_missing();
+    if (wrong > 0) {
+      result_.judgement = Judgement::kFail;
+    } else if (seen_too_little(looked_for_, result_.operations)) {
+      result_.summary += kSeenTooLittle;
+    } else if (unread_.empty() && unjudged_.empty()) {
+      result_.judgement = Judgement::kPass;
+    }
+    if (!unjudged_.empty()) result_.summary += "; " + unjudged_;
+    if (unread_.empty()) return;
+    result_.summary +=
+        fmt::format("; no final read of {} keys, the first {}", unread_.size(), history_.key_text(unread_.front()));
+  }
+
+  // What was not lost, and yet not shown.
+  void tell_missing() {
+    if (missing_ == 0) return;
+    result_.summary +=
+        fmt::format("; {} were there, and for up to {} not shown", missing_, human(longest_missing_.missing));
+    evidence("there, and not shown: " + history_.describe(*longest_missing_.write));
+    evidence("  by " + history_.describe(*longest_missing_.missed_by));
+  }
+
+  const History& history_;
+  const NoLostAcksOptions& options_;
+  std::vector<std::uint64_t> unread_;  // keys that were written to
+  std::string unjudged_;               // why what some key's reads show tells nothing
+  std::uint64_t looked_for_ = 0;
+  std::uint64_t lost_ = 0;
+  std::uint64_t invented_ = 0;
+  std::uint64_t duplicated_ = 0;
+  std::uint64_t recovered_ = 0;
+  std::uint64_t missing_ = 0;
+  WriteFate longest_missing_;
+  CheckResult result_;
+};
+
+}  // namespace
+
+CheckResult check_no_lost_acks(const History& history, const NoLostAcksOptions& options) {
+  return LostAcks(history, options).judge();
+}
+
+}  // namespace chamber

@@ -1,0 +1,170 @@
+#include "harness/check/service/alerted.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <sstream>
+
+#include "harness/check/windows.h"
+
+namespace chamber {
+namespace {
+
+struct Alert {
+  std::string name;
+  std::string about;  // a node, or kAboutNoNode
+  Instant from;
+  std::optional<Instant> to;  // none: it was there at the last look
+};
+
+// "vault-0, vault-1"
+std::vector<std::string> split(const std::string& nodes) {
+  std::vector<std::string> names;
+  std::istringstream stream(nodes);
+  for (std::string name; std::getline(stream, name, ',');) {
+    name.erase(0, name.find_first_not_of(' '));
+    if (!name.empty()) names.push_back(name);
+  }
+  return names;
+}
+
+std::vector<Alert> alerts_of(const History& history) {
+  std::vector<Alert> alerts;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kRoleChange || !event.subject.starts_with(kAlertRole)) continue;
+    const std::string name = event.subject.substr(kAlertRole.size());
+    std::vector<std::string> now = split(event.detail);
+    for (Alert& alert : alerts) {
+      if (alert.name != name || alert.to) continue;
+      if (std::erase(now, alert.about) == 0) alert.to = event.at;
+    }
+    for (std::string& about : now) alerts.push_back({name, std::move(about), event.at, {}});
+  }
+  return alerts;
+}
+
+// When they were last looked at.
+std::optional<Instant> last_look(const History& history) {
+  std::optional<Instant> last;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject == kAlertsSeen) last = event.at;
+  }
+  return last;
+}
+
+// What a fault is called ends with the nodes that it hurts, if it hurts some.
+bool can_be_for(const Alert& alert, const Window& fault, const AlertedOptions& options) {
+  if (std::ranges::find(options.by, alert.name) == options.by.end()) return false;
+  const bool names_nodes = fault.what.size() > options.fault.size();
+  return !names_nodes || alert.about == kAboutNoNode || fault.what.find(alert.about) != std::string::npos;
+}
+
+std::string text_of(const Alert& alert, const History& history) {
+  return fmt::format("{} of {} at {}", alert.name, alert.about, history.when(alert.from));
+}
+
+// Nobody need be told of one that did no harm.
+bool was_not_done(const Window& fault, const History& history) {
+  return std::ranges::any_of(history.events, [&](const Event& event) {
+    return event.kind == EventKind::kFaultNotProved && event.subject == fault.what &&
+           fault.overlaps(event.at, event.at);
+  });
+}
+
+// How one fault was told of.
+struct Told {
+  std::optional<Duration> after;    // from its beginning to the first alert
+  std::optional<Duration> cleared;  // from its end to the last one's
+  bool stayed = false;              // one was there at the last look
+};
+
+Told told_of(const Window& fault, const std::vector<Alert>& alerts, const AlertedOptions& options) {
+  Told told;
+  for (const Alert& alert : alerts) {
+    const bool in_time = alert.from >= fault.from && alert.from <= fault.to + options.clears_within;
+    if (!in_time || !can_be_for(alert, fault, options)) continue;
+    const Duration after = alert.from - fault.from;
+    told.after = std::min(told.after.value_or(after), after);
+    if (alert.to) told.cleared = std::max(told.cleared.value_or(Duration(0)), *alert.to - fault.to);
+    told.stayed = told.stayed || !alert.to;
+  }
+  return told;
+}
+
+}  // namespace
+
+CheckResult check_alerted(const History& history, const AlertedOptions& options) {
+  CheckResult result;
+  result.check = fmt::format("alerted {}", options.fault);
+  const std::vector<Alert> alerts = alerts_of(history);
+  const std::optional<Instant> seen = last_look(history);
+  Duration longest{};
+  std::size_t wrong = 0;
+  bool too_early = !seen;
+  for (const Window& fault : fault_windows(history)) {
+    if (!is_of_kind(fault, options.fault) || was_not_done(fault, history)) continue;
+    ++result.operations;
+    const Told told = told_of(fault, alerts, options);
+    const std::string what = fmt::format("{} at {}", fault.what, history.when(fault.from));
+    if (!told.after || *told.after > options.within) {
+      ++wrong;
+      result.evidence.push_back(told.after ? fmt::format("{}: told of after {}", what, human(*told.after))
+                                           : fmt::format("{}: not told of", what));
+      continue;
+    }
+    longest = std::max(longest, *told.after);
+    const bool late = told.cleared && *told.cleared > options.clears_within;
+    const bool in_view = seen && *seen >= fault.to + options.clears_within;
+    if (late || (told.stayed && in_view)) {
+      ++wrong;
+      result.evidence.push_back(
+          fmt::format("{}: its alert did not clear within {}", what, human(options.clears_within)));
+    } else if (told.stayed) {
+      too_early = true;
+      result.evidence.push_back(fmt::format("{}: its alert was there at the last look", what));
+    } else {
+      result.evidence.push_back(fmt::format("{}: told of after {}", what, human(*told.after)));
+    }
+  }
+  if (result.operations == 0) {
+    result.summary = fmt::format("there was no {}", options.fault);
+    return result;
+  }
+  if (wrong == 0 && too_early) {
+    result.summary = "nobody looked at the alerts for long enough after the faults";
+    return result;
+  }
+  result.judgement = wrong == 0 ? Judgement::kPass : Judgement::kFail;
+  result.budget = Budget{result.check, seconds(options.within), seconds(longest), "s", "scenario"};
+  result.summary = wrong == 0 ? fmt::format("each of {} was told of within {}", result.operations, human(longest))
+                              : fmt::format("{} of {} were not told of as they should", wrong, result.operations);
+  if (wrong != 0) result.budget.reset();
+  return result;
+}
+
+CheckResult check_no_other_alert(const History& history, const std::vector<AlertedOptions>& expected) {
+  CheckResult result;
+  result.check = "no other alert";
+  if (!last_look(history)) {
+    result.summary = "nobody looked at the alerts";
+    return result;
+  }
+  const std::vector<Window> faults = fault_windows(history);
+  for (const Alert& alert : alerts_of(history)) {
+    ++result.operations;
+    const bool explained = std::ranges::any_of(expected, [&](const AlertedOptions& options) {
+      return std::ranges::any_of(faults, [&](const Window& fault) {
+        return is_of_kind(fault, options.fault) && alert.from >= fault.from &&
+               alert.from <= fault.to + options.clears_within && can_be_for(alert, fault, options);
+      });
+    });
+    if (!explained) result.evidence.push_back(text_of(alert, history));
+  }
+  result.judgement = result.evidence.empty() ? Judgement::kPass : Judgement::kFail;
+  result.summary = fmt::format("of {} alerts {} are for none of the faults", result.operations, result.evidence.size());
+  return result;
+}
+
+}  // namespace chamber

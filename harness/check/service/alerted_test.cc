@@ -1,0 +1,106 @@
+#include "harness/check/service/alerted.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace chamber {
+namespace {
+
+using std::chrono::seconds;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+const AlertedOptions kKilled{
+    .fault = "kill", .by = {"VaultDown", "VaultWithoutLeader"}, .within = seconds(5), .clears_within = seconds(4)};
+
+// vault-1 is killed from 10 s to 20 s.
+class AlertedTest : public testing::Test {
+ protected:
+  AlertedTest() {
+    event(10, EventKind::kFaultStart, "kill vault-1", "");
+    event(20, EventKind::kFaultEnd, "kill vault-1", "undone");
+  }
+  void event(int second, EventKind kind, const std::string& subject, const std::string& detail) {
+    history_.events.push_back({history_.origin + seconds(second), kind, subject, detail});
+  }
+  void alert(int second, const std::string& name, const std::string& about) {
+    event(second, EventKind::kRoleChange, std::string(kAlertRole) + name, about);
+  }
+  void seen_until(int second) { event(second, EventKind::kNote, std::string(kAlertsSeen), ""); }
+  Judgement alerted() { return check_alerted(history_, kKilled).judgement; }
+  Judgement no_other() { return check_no_other_alert(history_, {kKilled}).judgement; }
+
+  History history_;
+};
+
+TEST_F(AlertedTest, AnAlertInTimeThatClearsIsRight) {
+  alert(13, "VaultDown", "vault-1");
+  alert(22, "VaultDown", "");
+  seen_until(40);
+  const CheckResult result = check_alerted(history_, kKilled);
+  EXPECT_EQ(result.judgement, Judgement::kPass);
+  EXPECT_DOUBLE_EQ(result.budget.value().observed, 3);
+  EXPECT_EQ(no_other(), Judgement::kPass);
+}
+
+TEST_F(AlertedTest, NoneIsAFailure) {
+  seen_until(40);
+  const CheckResult result = check_alerted(history_, kKilled);
+  EXPECT_EQ(result.judgement, Judgement::kFail);
+  EXPECT_THAT(result.evidence, ElementsAre(HasSubstr("not told of")));
+}
+
+TEST_F(AlertedTest, NoneIsAskedForAFaultThatWasNotDone) {
+  event(11, EventKind::kFaultNotProved, "kill vault-1", "it still answers");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kInconclusive);
+}
+
+TEST_F(AlertedTest, OneThatIsLateIsAFailure) {
+  alert(16, "VaultDown", "vault-1");
+  alert(22, "VaultDown", "");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kFail);
+}
+
+TEST_F(AlertedTest, OneThatStaysIsAFailureOnceItHadItsTime) {
+  alert(13, "VaultDown", "vault-1");
+  seen_until(22);
+  EXPECT_EQ(alerted(), Judgement::kInconclusive);
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kFail);
+}
+
+TEST_F(AlertedTest, OneOfAnotherNodeIsNoneForThis) {
+  alert(13, "VaultDown", "vault-0");
+  alert(22, "VaultDown", "");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kFail);
+  EXPECT_EQ(no_other(), Judgement::kFail);
+}
+
+TEST_F(AlertedTest, OneAboutNoNodeIsForAll) {
+  alert(13, "VaultWithoutLeader", std::string(kAboutNoNode));
+  alert(15, "VaultWithoutLeader", "");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kPass);
+}
+
+TEST_F(AlertedTest, OneBeforeTheFaultOrLongAfterItIsForNothing) {
+  alert(3, "VaultDown", "vault-1");
+  alert(5, "VaultDown", "");
+  alert(30, "VaultDown", "vault-1");
+  seen_until(40);
+  EXPECT_EQ(alerted(), Judgement::kFail);
+  EXPECT_THAT(check_no_other_alert(history_, {kKilled}).evidence, testing::SizeIs(2));
+}
+
+TEST_F(AlertedTest, WhereNobodyLookedNothingIsKnown) {
+  alert(13, "VaultDown", "vault-1");
+  alert(22, "VaultDown", "");
+  EXPECT_EQ(alerted(), Judgement::kInconclusive);
+  EXPECT_EQ(no_other(), Judgement::kInconclusive);
+}
+
+}  // namespace
+}  // namespace chamber

@@ -1,0 +1,91 @@
+#include "harness/check/service/availability.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "harness/check/service/beyond_chance.h"
+
+namespace chamber {
+namespace {
+
+struct Counts {
+  std::uint64_t all = 0;
+  std::uint64_t failed = 0;
+};
+
+// Shortly before it, because a fault also hits the operations that are under way. kNever without such a fault.
+Instant first_fault_of_kind(const History& history, const std::string& kind) {
+  constexpr Duration kUnderWay = std::chrono::milliseconds(500);
+  for (const Window& fault : fault_windows(history)) {
+    if (!kind.empty() && is_of_kind(fault, kind)) return fault.from - kUnderWay;
+  }
+  return kNever;
+}
+
+Instant last_final_answer(const History& history, std::string_view workload) {
+  Instant last = Instant::min();
+  for (const Operation* operation : operations_of(history, workload)) {
+    if (operation->final && served(history, *operation)) last = std::max(last, operation->start);
+  }
+  return last;
+}
+
+}  // namespace
+
+CheckResult check_availability(const History& history, const AvailabilityOptions& options) {
+  constexpr double kPercent = 100;
+  CheckResult result;
+  result.check = fmt::format("availability {} {}", options.workload, to_string(options.when));
+  if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
+  const Instant answered = last_final_answer(history, options.workload);
+  const Instant until = first_fault_of_kind(history, options.before);
+  std::uint64_t good = 0;
+  std::map<Function, Counts> kinds;
+  std::map<std::tuple<Outcome, std::uint16_t, std::uint16_t>, std::uint64_t> failures;
+  for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
+    if (!is(*operation, options.which) || operation->intended >= until) continue;
+    if (operation->final && operation->start < answered && !served(history, *operation)) continue;
+    ++result.operations;
+    ++kinds[operation->function].all;
+    if (served(history, *operation)) {
+      ++good;
+    } else {
+      ++kinds[operation->function].failed;
+      ++failures[{operation->outcome, operation->error, operation->node}];
+    }
+  }
+  if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
+    result.summary = fmt::format("{} operations in those windows are too few to judge", result.operations);
+    return result;
+  }
+  const double share = static_cast<double>(good) / static_cast<double>(result.operations);
+  result.budget = Budget{result.check, options.at_least * kPercent, share * kPercent, "%", options.source, false};
+  result.judgement = share >= options.at_least ? Judgement::kPass : Judgement::kFail;
+  result.summary = fmt::format("{} of {} {} were served: {:.3f} %, {:.3f} % are asked for", good, result.operations,
+                               to_string(options.which), share * kPercent, options.at_least * kPercent);
+  // The error budget: how many may fail, and what of it is spent.
+  const double allowed = (1 - options.at_least) * static_cast<double>(result.operations);
+  const auto failed = static_cast<double>(result.operations - good);
+  if (allowed >= 1)
+    result.summary += fmt::format("; {:.0f} % of the error budget is spent", failed / allowed * kPercent);
+  for (const auto& [kind, counts] : kinds) {
+    if (result.judgement == Judgement::kFail || !beyond_chance(counts.failed, counts.all, 1 - options.at_least))
+      continue;
+    result.judgement = Judgement::kFail;
+    result.budget->observed = kPercent * (1 - static_cast<double>(counts.failed) / static_cast<double>(counts.all));
+    result.summary += fmt::format("; but only {:.3f} % of {} {} operations were served", result.budget->observed,
+                                  counts.all, to_string(kind));
+  }
+  for (const auto& [kind, count] : failures) {
+    const auto& [outcome, error, node] = kind;
+    result.evidence.push_back(fmt::format("{} {}: {}{}", count, to_string(outcome),
+                                          error == 0 ? std::string_view("no class of error") : history.name(error),
+                                          node == 0 ? "" : fmt::format(", from {}", history.name(node))));
+  }
+  return result;
+}
+
+}  // namespace chamber

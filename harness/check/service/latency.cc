@@ -1,0 +1,88 @@
+#include "harness/check/service/latency.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "harness/check/service/beyond_chance.h"
+#include "harness/check/service/errors.h"
+
+namespace chamber {
+namespace {
+
+constexpr double kMilliseconds = 1e3;
+
+std::string quantile_name(double quantile) {
+  return quantile >= 1 ? "max" : fmt::format("p{:g}", quantile * 100);
+}
+
+}  // namespace
+
+std::optional<Duration> waited(const History& history, const Operation& operation) {
+  if (operation.outcome == Outcome::kOk) return latency(operation);
+  if (served(history, operation) || error_class(history, operation) != kTimedOut) return std::nullopt;
+  return std::max(Duration::zero(), std::min(operation.end, history.complete_until) - operation.intended);
+}
+
+Duration exact_quantile(std::vector<Duration>& values, double quantile) {
+  if (values.empty()) return Duration::zero();
+  const auto rank = static_cast<std::ptrdiff_t>(std::ceil(quantile * static_cast<double>(values.size())));
+  const std::ptrdiff_t index = std::clamp<std::ptrdiff_t>(rank - 1, 0, static_cast<std::ptrdiff_t>(values.size()) - 1);
+  std::nth_element(values.begin(), values.begin() + index, values.end());
+  return values[static_cast<std::size_t>(index)];
+}
+
+CheckResult check_latency(const History& history, const LatencyOptions& options) {
+  CheckResult result;
+  const std::string quantile = quantile_name(options.quantile);
+  result.check = fmt::format("latency {} {} {}", options.workload, quantile, to_string(options.when));
+  if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
+  std::vector<Duration> latencies;
+  std::map<Function, std::vector<Duration>> kinds;
+  std::uint64_t answered_in_time = 0;
+  for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
+    if (!is(*operation, options.which)) continue;
+    const auto time = waited(history, *operation);
+    if (!time) continue;
+    latencies.push_back(*time);
+    answered_in_time += operation->outcome == Outcome::kOk && *time <= options.at_most ? 1 : 0;
+    kinds[operation->function].push_back(*time);
+  }
+  result.operations = latencies.size();
+  if (latencies.size() < std::max<std::uint64_t>(1, options.least_operations)) {
+    result.summary = fmt::format("{} operations were waited for in those windows: too few to judge", latencies.size());
+    return result;
+  }
+  const Duration observed = exact_quantile(latencies, options.quantile);
+  result.budget = Budget{
+      result.check, seconds(options.at_most) * kMilliseconds, seconds(observed) * kMilliseconds, "ms", options.source,
+      true};
+  result.judgement = observed <= options.at_most ? Judgement::kPass : Judgement::kFail;
+  result.summary = fmt::format("{} of {} operations is {}, {} are allowed", quantile, latencies.size(), human(observed),
+                               human(options.at_most));
+  for (auto& [kind, times] : kinds) {
+    const auto slow = std::ranges::count_if(times, [&](Duration time) { return time > options.at_most; });
+    const bool too_many = beyond_chance(static_cast<std::uint64_t>(slow), times.size(), 1 - options.quantile);
+    if (result.judgement == Judgement::kFail || !too_many) continue;
+    const Duration of_kind = exact_quantile(times, options.quantile);
+    result.judgement = Judgement::kFail;
+    result.budget->observed = seconds(of_kind) * kMilliseconds;
+    result.summary +=
+        fmt::format("; but {} of {} {} operations is {}", quantile, times.size(), to_string(kind), human(of_kind));
+  }
+  const bool confirmed =
+      static_cast<double>(answered_in_time) >= options.quantile * static_cast<double>(latencies.size());
+  if (result.judgement == Judgement::kPass && !confirmed) {
+    result.judgement = Judgement::kInconclusive;
+    result.summary += "; but clients timed out before the limit, so their latency is unknown: raise the load's timeout";
+  }
+  result.evidence.push_back(fmt::format("p50 {}, p90 {}, p99 {}, p99.9 {}, max {}",
+                                        human(exact_quantile(latencies, 0.5)), human(exact_quantile(latencies, 0.9)),
+                                        human(exact_quantile(latencies, 0.99)), human(exact_quantile(latencies, 0.999)),
+                                        human(exact_quantile(latencies, 1))));
+  return result;
+}
+
+}  // namespace chamber

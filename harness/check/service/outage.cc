@@ -1,0 +1,239 @@
+#include "harness/check/service/outage.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/check/noise/standstill.h"
+
+namespace chamber {
+namespace {
+
+// Each operation of the load by intended start, and whether it failed or waited in a standstill.
+struct Attempt {
+  const Operation* operation = nullptr;
+  bool failed = false;
+  bool held_up = false;
+};
+
+std::vector<Attempt> attempts_of(const History& history, const OutageOptions& options,
+                                 std::vector<const Operation*> operations) {
+  // A shorter standstill is latency.
+  constexpr Duration kLeast = std::chrono::milliseconds(100);
+  constexpr Duration kMost = std::chrono::milliseconds(500);
+  const Duration still_for = options.still_for.value_or(std::clamp(options.at_most.value_or(kMost), kLeast, kMost));
+  // Final reads come long after the load.
+  std::erase_if(operations, [](const Operation* operation) { return operation->final; });
+  std::ranges::stable_sort(operations, {}, &Operation::intended);
+  const std::vector<Window> still = standstills(history, operations, still_for);
+  auto stands = still.begin();
+  std::vector<Attempt> attempts;
+  attempts.reserve(operations.size());
+  for (const Operation* operation : operations) {
+    while (stands != still.end() && stands->to <= operation->intended) ++stands;
+    const bool has_failed = failed(history, *operation, options);
+    attempts.push_back(
+        {operation, has_failed, !has_failed && stands != still.end() && operation->intended >= stands->from});
+  }
+  return attempts;
+}
+
+// `known`: the outages of the other kinds, in order.
+void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector<Outage>& known,
+                         std::vector<Outage>& found) {
+  constexpr std::uint64_t kLeastUnexplained = 3;
+  Outage run;
+  std::uint64_t unexplained = 0;
+  const auto end_run = [&] {
+    if (unexplained >= kLeastUnexplained) found.push_back(run);
+    run = {};
+    unexplained = 0;
+  };
+  auto next = known.begin();
+  for (const Attempt& attempt : attempts) {
+    if (!attempt.failed && !attempt.held_up) {
+      end_run();
+      continue;
+    }
+    const Instant at = attempt.operation->intended;
+    if (run.failed++ == 0) run.from = at;
+    run.to = at;
+    run.kind = attempt.operation->function;
+    run.held_up += attempt.held_up ? 1 : 0;
+    while (next != known.end() && next->to < at) ++next;
+    if (next == known.end() || at < next->from) ++unexplained;
+  }
+  end_run();
+}
+
+class OutageFinder {
+ public:
+  OutageFinder(const History& history, const OutageOptions& options) : history_(history), options_(options) {}
+
+  std::vector<Outage> find(std::vector<const Operation*> operations) {
+    for (const auto& [operation, has_failed, held_up] : attempts_of(history_, options_, std::move(operations))) {
+      last_answer_ = std::max(last_answer_, operation->end == kNever ? operation->start : operation->end);
+      if (has_failed || held_up) {
+        failure(*operation);
+        open_->held_up += held_up ? 1 : 0;
+      } else if (open_) {
+        success(*operation);
+      }
+    }
+    if (open_) {
+      open_->over = false;
+      open_->to = std::max(last_answer_, open_->from);
+      outages_.push_back(*open_);
+    }
+    return std::move(outages_);
+  }
+
+ private:
+  void failure(const Operation& operation) {
+    if (!open_) open_ = Outage{.from = operation.intended, .to = operation.intended};
+    ++open_->failed;
+    successes_ = 0;
+  }
+
+  void success(const Operation& operation) {
+    if (successes_++ == 0) first_success_ = &operation;
+    const bool enough = successes_ >= options_.sustained_operations;
+    if (!enough || operation.intended - first_success_->intended < options_.sustained_for) return;
+    open_->to = std::max(open_->from, first_success_->start);
+    outages_.push_back(*open_);
+    open_.reset();
+  }
+
+  const History& history_;
+  const OutageOptions& options_;
+  std::vector<Outage> outages_;
+  std::optional<Outage> open_;
+  const Operation* first_success_ = nullptr;
+  std::uint64_t successes_ = 0;
+  Instant last_answer_;
+};
+
+std::vector<const Operation*> judged(const History& history, const OutageOptions& options) {
+  std::vector<const Operation*> operations = operations_of(history, options.workload);
+  std::erase_if(operations, [&](const Operation* operation) { return !is(*operation, options.which); });
+  return operations;
+}
+
+void add_evidence(const History& history, const std::vector<Outage>& outages, CheckResult& result) {
+  for (const Outage& outage : outages) {
+    if (result.evidence.size() == kMostEvidence) {
+      result.evidence.push_back(fmt::format("… {} outages in all", outages.size()));
+      break;
+    }
+    result.evidence.push_back(
+        fmt::format("{} from {} to {}: {} {}operations failed{}{}", human(outage.length()), history.when(outage.from),
+                    history.when(outage.to), outage.failed - outage.held_up,
+                    outage.kind ? fmt::format("{} ", to_string(*outage.kind)) : "",
+                    outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
+                    outage.over ? "" : "; service was not back"));
+  }
+  for (const Window& fault : fault_windows(history)) {
+    const auto hit = std::find_if(outages.begin(), outages.end(),
+                                  [&](const Outage& outage) { return fault.overlaps(outage.from, outage.to); });
+    if (hit == outages.end()) {
+      result.evidence.push_back(fmt::format("{} at {}: no outage", fault.what, history.when(fault.from)));
+      continue;
+    }
+    const auto last = std::find_if(outages.rbegin(), outages.rend(),
+                                   [&](const Outage& outage) { return fault.overlaps(outage.from, outage.to); });
+    result.evidence.push_back(fmt::format("{} at {}: first failure {} after it, service back {} after it", fault.what,
+                                          history.when(fault.from), human(hit->from - fault.from),
+                                          human(last->to - fault.from)));
+  }
+}
+
+}  // namespace
+
+bool failed(const History& history, const Operation& operation, const OutageOptions& options) {
+  if (!served(history, operation)) return true;
+  return options.slower_than && latency(operation) > *options.slower_than;
+}
+
+std::vector<Outage> find_outages(const History& history, const OutageOptions& options) {
+  return find_outages(history, options, judged(history, options));
+}
+
+std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
+                                 std::vector<const Operation*> operations) {
+  return OutageFinder(history, options).find(std::move(operations));
+}
+
+std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
+                                  const std::vector<const Operation*>& operations) {
+  std::vector<Outage> found = find_outages(history, options, operations);
+  for (const auto& of_kind : by_kind(operations)) {
+    std::vector<const Operation*> others = operations;
+    std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
+    if (others.empty()) return found;
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, options, others), found);
+  }
+  std::ranges::stable_sort(found, {}, &Outage::from);
+  std::vector<Outage> merged;
+  for (const Outage& outage : found) {
+    if (merged.empty() || outage.from >= merged.back().to) {
+      merged.push_back(outage);
+      continue;
+    }
+    // The counts are those of the longer one: the two share operations.
+    Outage both = outage.length() > merged.back().length() ? outage : merged.back();
+    both.from = merged.back().from;
+    both.to = std::max(outage.to, merged.back().to);
+    both.over = outage.over && merged.back().over;
+    merged.back() = both;
+  }
+  return merged;
+}
+
+std::string name_of_outage(const OutageOptions& options) {
+  std::string name = fmt::format("outage {}", options.workload);
+  if (options.which != Which::kAll) name += fmt::format(" {}", to_string(options.which));
+  return name;
+}
+
+CheckResult check_outage(const History& history, const OutageOptions& options) {
+  CheckResult result;
+  result.check = name_of_outage(options);
+  const std::vector<const Operation*> operations = judged(history, options);
+  result.operations = operations.size();
+  if (result.operations < options.least_operations) {
+    result.summary = fmt::format("{} operations are too few to judge", result.operations);
+    return result;
+  }
+  const std::vector<Outage> outages = find_downtime(history, options, operations);
+  add_evidence(history, outages, result);
+  const auto longest = std::max_element(outages.begin(), outages.end(),
+                                        [](const Outage& a, const Outage& b) { return a.length() < b.length(); });
+  const Duration observed = longest == outages.end() ? Duration::zero() : longest->length();
+  const bool back = outages.empty() || outages.back().over;
+  result.summary = outages.empty() ? "no outage"
+                                   : fmt::format("{} outage{}, the longest {}", outages.size(),
+                                                 outages.size() == 1 ? "" : "s", human(observed));
+  Duration total{};
+  for (const Outage& outage : outages) total += outage.length();
+  if (outages.size() > 1) result.summary += fmt::format(", {} in total", human(total));
+  if (!back) result.summary += "; service was not back when the load ended";
+  if (!options.at_most) {
+    result.judgement = Judgement::kPass;
+    return result;
+  }
+  result.budget = Budget{result.check, seconds(*options.at_most), seconds(observed), "s", options.source, true};
+  // What had not ended may have lasted longer than was seen: within the budget so far is no pass.
+  if (observed > *options.at_most) {
+    result.judgement = Judgement::kFail;
+  } else if (options.total && total > *options.total) {
+    result.judgement = Judgement::kFail;
+    result.budget =
+        Budget{result.check + " in total", seconds(*options.total), seconds(total), "s", options.total_source, true};
+  } else {
+    result.judgement = back ? Judgement::kPass : Judgement::kInconclusive;
+  }
+  return result;
+}
+
+}  // namespace chamber
