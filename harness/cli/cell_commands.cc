@@ -8,8 +8,8 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/manifests.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kubernetes/render/manifests.h"
 #include "fixtures/platform/platform.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"

@@ -7,9 +7,9 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/image_supply.h"
-#include "fixtures/kind/packet_holder.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/servers/table.h"
 #include "harness/base/proc.h"
 #include "harness/cli/commands.h"

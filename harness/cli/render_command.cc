@@ -2,9 +2,9 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/describing_substrate.h"
-#include "fixtures/kind/kubernetes_nodes.h"
-#include "fixtures/kind/manifests.h"
+#include "fixtures/kind/node/kubernetes_nodes.h"
+#include "fixtures/kubernetes/render/describing_substrate.h"
+#include "fixtures/kubernetes/render/manifests.h"
 #include "fixtures/platform/platform.h"
 #include "harness/cli/commands.h"
 #include "harness/session/cells.h"

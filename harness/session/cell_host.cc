@@ -15,8 +15,8 @@
 #include <optional>
 #include <thread>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/files_owner.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/files_owner.h"
 #include "fixtures/kind/kind_substrate.h"
 #include "fixtures/local/local_substrate.h"
 #include "fixtures/platform/platform.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/image_supply.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/kubernetes/platform_file.h"
 #include "fixtures/servers/locate.h"
 #include "harness/base/clock.h"

@@ -4,10 +4,10 @@
 
 #include <csignal>
 
-#include "fixtures/kind/image_supply.h"
-#include "fixtures/kubernetes/charts.h"
-#include "fixtures/kubernetes/forecast.h"
-#include "fixtures/kubernetes/source_home.h"
+#include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/kubernetes/discovery/charts.h"
+#include "fixtures/kubernetes/discovery/forecast.h"
+#include "fixtures/kubernetes/sources/source_home.h"
 #include "fixtures/servers/cache.h"
 #include "harness/base/fd.h"
 #include "harness/base/log.h"

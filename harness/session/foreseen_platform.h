@@ -1,7 +1,7 @@
 // What a platform file will bring, without a cluster: so that what can't be run there is said before one is made.
 #pragma once
 
-#include "fixtures/kind/image_catalogue.h"
+#include "fixtures/kind/cluster/image_catalogue.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/session/team_platform.h"
 

@@ -3,9 +3,9 @@
 
 #include <thread>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/cluster_keeper.h"
-#include "fixtures/kind/image_supply.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/cluster_keeper.h"
+#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"

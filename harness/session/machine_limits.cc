@@ -3,7 +3,7 @@
 #include <array>
 #include <set>
 
-#include "fixtures/kind/packet_holder.h"
+#include "fixtures/kind/packets/packet_holder.h"
 #include "harness/cell/substrates.h"
 #include "harness/disk/disk.h"
 #include "harness/process/memory_group.h"

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/kube_client.h"
-#include "fixtures/kubernetes/charts.h"
-#include "fixtures/kubernetes/operators.h"
-#include "fixtures/kubernetes/remarks.h"
+#include "fixtures/kubernetes/api/kube_client.h"
+#include "fixtures/kubernetes/discovery/charts.h"
+#include "fixtures/kubernetes/discovery/operators.h"
+#include "fixtures/kubernetes/discovery/remarks.h"
 #include "fixtures/postgres/budget.h"
 #include "fixtures/servers/surroundings.h"
 #include "fixtures/vault/budget.h"

@@ -30,8 +30,8 @@ inline constexpr const char* kPlatformFile = "platform.json";
 // Nothing when every component of the cell is ours.
 [[nodiscard]] Result<std::optional<TeamPlatform>> platform_in(const std::filesystem::path& cell);
 
-// The message that has the cluster's keeper install it (fixtures/kind/cluster_keeper.h). kInput when a tool is missing.
-// The user's `kubectl` counts; ours, in the folder `tools`, where he has none.
+// The message that has the cluster's keeper install it (fixtures/kind/cluster/cluster_keeper.h). kInput when a tool is
+// missing. The user's `kubectl` counts; ours, in the folder `tools`, where he has none.
 [[nodiscard]] Result<nlohmann::json> install_message(const kubernetes::PlatformFile& platform,
                                                      const std::filesystem::path& kubeconfig,
                                                      const std::filesystem::path& tools);

@@ -3,10 +3,10 @@
 #include <cstdlib>
 #include <optional>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/cluster_keeper.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/cluster_keeper.h"
 #include "fixtures/kind/kind_hosts.h"
-#include "fixtures/kind/packet_holder.h"
+#include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"

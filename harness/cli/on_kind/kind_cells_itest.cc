@@ -7,10 +7,10 @@
 #include <random>
 #include <set>
 
-#include "fixtures/kind/cluster.h"
-#include "fixtures/kind/cluster_keeper.h"
-#include "fixtures/kind/flows.h"
-#include "fixtures/kind/kubernetes_nodes.h"
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/cluster_keeper.h"
+#include "fixtures/kind/node/kubernetes_nodes.h"
+#include "fixtures/kubernetes/render/flows.h"
 #include "harness/base/home.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/test_program.h"
