@@ -12,7 +12,7 @@
 #include "fixtures/postgres/budget.h"
 #include "fixtures/servers/surroundings.h"
 #include "fixtures/vault/budget.h"
-#include "fixtures/vault/config.h"
+#include "fixtures/vault/provision/config.h"
 #include "harness/base/eventually.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"

@@ -1,4 +1,4 @@
-#include "fixtures/vault/actions.h"
+#include "fixtures/vault/actions/actions.h"
 
 #include <gmock/gmock.h>
 
