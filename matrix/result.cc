@@ -7,7 +7,7 @@
 
 #include "harness/document/json_value.h"
 #include "matrix/contradictions.h"
-#include "matrix/violations.h"
+#include "matrix/run/violations.h"
 
 namespace chamber::matrix {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "harness/base/result.h"
-#include "matrix/plan.h"
+#include "matrix/plan/plan.h"
 
 namespace chamber::matrix {
 

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "matrix/violations.h"
+#include "matrix/run/violations.h"
 #include "scenarios/language/vocabulary.h"
 #include "scenarios/words/words.h"
 

@@ -16,7 +16,7 @@
 #include "harness/session/plan_run.h"
 #include "harness/session/progress.h"
 #include "harness/session/typed.h"
-#include "reports/report.h"
+#include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/runner/chaos_plan.h"

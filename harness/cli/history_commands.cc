@@ -17,8 +17,8 @@
 #include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
 #include "harness/session/run_artifacts.h"
-#include "reports/render.h"
-#include "reports/report.h"
+#include "reports/run/render.h"
+#include "reports/run/report.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/runner/saved_budgets.h"
 

@@ -9,9 +9,9 @@
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
 #include "harness/session/wire_format.h"
-#include "matrix/outcome.h"
-#include "reports/gate.h"
-#include "reports/matrix_report.h"
+#include "matrix/run/outcome.h"
+#include "reports/gate/gate.h"
+#include "reports/matrix/matrix_report.h"
 #include "scenarios/language/project.h"
 
 namespace chamber {

@@ -9,7 +9,7 @@
 #include "harness/base/random.h"
 #include "harness/cli/matrix_commands.h"
 #include "harness/cli/results_command.h"
-#include "reports/test_matrices.h"
+#include "reports/matrix/test_matrices.h"
 
 namespace chamber {
 namespace {

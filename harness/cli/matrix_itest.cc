@@ -6,7 +6,7 @@
 
 #include "harness/base/random.h"
 #include "harness/cli/test_program.h"
-#include "matrix/plan.h"
+#include "matrix/plan/plan.h"
 
 namespace chamber::test {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "harness/session/cells.h"
 #include "harness/session/options.h"
-#include "matrix/plan.h"
+#include "matrix/plan/plan.h"
 #include "scenarios/language/catalogue.h"
 
 namespace chamber {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "reports/escape.h"
-#include "reports/figures.h"
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
 
 namespace chamber {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "harness/base/clock.h"
 #include "harness/session/progress.h"
-#include "matrix/run.h"
+#include "matrix/run/run.h"
 
 namespace chamber {
 

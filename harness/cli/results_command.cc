@@ -8,8 +8,8 @@
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"
 #include "harness/session/wire_format.h"
-#include "reports/report.h"
 #include "reports/results/page.h"
+#include "reports/run/report.h"
 
 namespace chamber {
 namespace {

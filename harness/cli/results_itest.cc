@@ -6,10 +6,10 @@
 
 #include "harness/base/random.h"
 #include "harness/cli/test_program.h"
-#include "reports/gate.h"
+#include "reports/gate/gate.h"
+#include "reports/matrix/test_matrices.h"
 #include "reports/results/page.h"
 #include "reports/results/schema.h"
-#include "reports/test_matrices.h"
 
 namespace chamber::test {
 namespace {

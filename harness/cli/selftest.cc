@@ -6,8 +6,8 @@
 #include "fixtures/servers/surroundings.h"
 #include "harness/session/cell_client.h"
 #include "harness/session/typed.h"
-#include "matrix/run.h"
-#include "reports/report.h"
+#include "matrix/run/run.h"
+#include "reports/run/report.h"
 
 namespace chamber {
 namespace {

@@ -10,7 +10,7 @@
 #include "harness/check/verdict.h"
 #include "harness/session/options.h"
 #include "harness/session/progress.h"
-#include "reports/run_record.h"
+#include "reports/run/run_record.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {

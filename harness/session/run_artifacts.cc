@@ -14,9 +14,9 @@
 #include "harness/base/whole_file.h"
 #include "harness/process/isolation.h"
 #include "harness/session/wire_format.h"
-#include "reports/known_defects.h"
-#include "reports/render.h"
-#include "reports/report.h"
+#include "reports/run/known_defects.h"
+#include "reports/run/render.h"
+#include "reports/run/report.h"
 
 namespace chamber {
 namespace {
@@ -52,7 +52,7 @@ RunRecord::Harness harness_cost(const RunOutcome& outcome) {
   return cost;
 }
 
-// Reports say it loudly: see stand_ins() in reports/report.h.
+// Reports say it loudly: see stand_ins() in reports/run/report.h.
 void mark_broken(RunRecord::Engine& engine, const std::string& how) {
   if (how != kNotBroken) engine.engine = fmt::format("{} (broken: {})", engine.engine, how);
 }

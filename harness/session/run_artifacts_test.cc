@@ -7,7 +7,7 @@
 
 #include "fixtures/broken/breakages.h"
 #include "harness/base/version.h"
-#include "reports/report.h"
+#include "reports/run/report.h"
 
 namespace chamber {
 namespace {

@@ -1,7 +1,7 @@
 // The verdicts of gates on releases, and the choice of the baseline for the rule no_regression.
 #include <algorithm>
 
-#include "reports/gate.h"
+#include "reports/gate/gate.h"
 #include "reports/results/where.h"
 
 namespace chamber::results {

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "reports/escape.h"
-#include "reports/figures.h"
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/gate/statistics.h"
 #include "reports/results/where.h"
-#include "reports/statistics.h"
 
 namespace chamber::results {
 namespace {

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "matrix/digest.h"
-#include "matrix/outcome.h"
-#include "reports/versions.h"
+#include "matrix/run/outcome.h"
+#include "reports/gate/versions.h"
 
 namespace chamber::results {
 namespace {

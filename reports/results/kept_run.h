@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/regression.h"
+#include "reports/gate/regression.h"
 
 namespace chamber::results {
 

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/assets.h"
-#include "reports/day.h"
-#include "reports/escape.h"
-#include "reports/figures.h"
-#include "reports/html_page.h"
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/format/html_page.h"
+#include "reports/gate/day.h"
 
 namespace chamber::results {
 namespace {

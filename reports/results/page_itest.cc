@@ -1,6 +1,6 @@
 // The page of kept results in headless Chromium, under its own policy.
+#include "reports/format/test_browser.h"
 #include "reports/results/page.h"
-#include "reports/test_browser.h"
 
 namespace chamber::results {
 namespace {

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "reports/escape.h"
-#include "reports/figures.h"
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/gate/statistics.h"
 #include "reports/results/where.h"
-#include "reports/statistics.h"
 
 namespace chamber::results {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/gate_evidence.h"
+#include "reports/gate/gate_evidence.h"
 #include "reports/results/database.h"
 #include "reports/results/kept_run.h"
 

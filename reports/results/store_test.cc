@@ -8,10 +8,10 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/base/random.h"
-#include "reports/gate.h"
+#include "reports/gate/gate.h"
+#include "reports/matrix/test_matrices.h"
 #include "reports/results/page.h"
 #include "reports/results/schema.h"
-#include "reports/test_matrices.h"
 
 namespace chamber::results {
 namespace {

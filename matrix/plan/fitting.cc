@@ -1,0 +1,86 @@
+#include "matrix/plan/fitting.h"
+
+#include "scenarios/language/cell_stack.h"
+#include "scenarios/language/where.h"
+
+namespace chamber::matrix {
+namespace {
+
+// Estimates before anything was measured: what the servers took on two cores.
+constexpr double kBringUpSeconds = 3;
+constexpr double kBringUpSecondsPerNode = 0.5;
+constexpr double kJudgeSeconds = 3;
+constexpr double kMemoryMib = 200;
+constexpr double kMemoryMibPerNode = 130;
+
+}  // namespace
+
+std::string without_place(const std::string& mistake) {
+  std::string line = mistake.substr(0, mistake.find('\n'));
+  for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at + 2)) {
+    if (at == 0) break;
+    const bool place = line[at - 1] >= '0' && line[at - 1] <= '9';
+    const bool setting = line.starts_with("--set ");
+    if (place || setting) return line.substr(at + 2);
+  }
+  return line;
+}
+
+Result<language::Scenario> Fitter::scenario(const std::string& name) {
+  const auto known = scenarios_.find(name);
+  if (known != scenarios_.end()) return known->second;
+  const language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(name));
+  language::ReadScenario read = CHAMBER_TRY(language::read_scenario(request, reader_));
+  return scenarios_.emplace(name, std::move(read.scenario)).first->second;
+}
+
+Fitted Fitter::in_numbers(const language::Plan& plan, Fitted fitted) const {
+  double nodes = 0;
+  for (const language::ResolvedComponent& component : plan.stack.components) {
+    nodes += static_cast<double>(*component.nodes);
+    fitted.components.insert(component.name);
+  }
+  fitted.bring_up_s = kBringUpSeconds + kBringUpSecondsPerNode * nodes;
+  fitted.load_s = seconds(*plan.duration);
+  fitted.estimate.seconds = fitted.bring_up_s + seconds(*plan.duration) + seconds(*plan.settle) + kJudgeSeconds;
+  fitted.estimate.memory_mib = kMemoryMib + kMemoryMibPerNode * nodes;
+  // Twice the load: a machine at its limit drains what it queued behind it.
+  fitted.limit_s = seconds(*plan.timeouts.start) + 2 * seconds(*plan.duration) + seconds(*plan.settle) +
+                   seconds(*plan.timeouts.stop) + seconds(*plan.timeouts.check);
+  return fitted;
+}
+
+Result<Fitted> Fitter::fitted(const std::string& environment, const std::string& configuration,
+                              const std::string& scenario_name) {
+  const language::Scenario written = CHAMBER_TRY(scenario(scenario_name));
+  const Environments& all = sources_.environments;
+  const Fitting fitting =
+      fit(written.stack, all.environments.at(environment), all.configurations.at(configuration), sources_.vocabulary);
+  Fitted fitted;
+  fitted.overrides = fitting.overrides;
+  if (!fitting.cannot.empty()) fitted.cannot = fitting.cannot;
+  language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(scenario_name));
+  request.overrides = fitting.overrides;
+  const auto plan = language::make_plan(request, reader_);
+  if (!plan) {
+    fitted.misfit = without_place(plan.error().message());
+    return fitted;
+  }
+  if (const auto stack = language::cell_stack(*plan); !stack) {
+    fitted.cannot = without_place(stack.error().message());
+  }
+  for (const SubstrateLimits& substrate : substrates()) {
+    std::string why = language::why_not_on(substrate, *plan);
+    if (!why.empty()) fitted.not_on[substrate.name] = std::move(why);
+  }
+  request.variant = language::Variant::kBroken;
+  if (!with_broken_) return in_numbers(*plan, std::move(fitted));
+  if (!plan->fails_when) {
+    fitted.unbreakable = "it does not say how its promise can be broken (fails_when)";
+  } else if (const auto broken = language::make_plan(request, reader_); !broken) {
+    fitted.unbreakable = without_place(broken.error().message());
+  }
+  return in_numbers(*plan, std::move(fitted));
+}
+
+}  // namespace chamber::matrix

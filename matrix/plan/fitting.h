@@ -1,0 +1,52 @@
+// Scenarios put into environments and configurations. Internal to this folder.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "matrix/plan/plan.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber::matrix {
+
+// One scenario in one environment and configuration.
+struct Fitted {
+  std::string misfit;  // why it makes no sense there; empty when it does
+  std::optional<std::string> cannot;
+  std::map<std::string, std::string> not_on;  // substrates that can't carry it, and why
+  std::string unbreakable;                    // why its promise can't be broken there; empty when it can
+  std::vector<std::string> overrides;
+  std::set<std::string> components;
+  Estimate estimate;      // on the local substrate, of the complete run
+  double bring_up_s = 0;  // the part of it until the stack is ready
+  double load_s = 0;      // and that under load
+  double limit_s = 0;
+};
+
+// "x.yaml:6:12: what" without the place: the reasons of many cases are to be one. Only the first of them.
+[[nodiscard]] std::string without_place(const std::string& mistake);
+
+class Fitter {
+ public:
+  // `with_broken`: also whether promises can be broken.
+  Fitter(const PlanSources& sources, bool with_broken)
+      : sources_(sources), reader_(sources.vocabulary), with_broken_(with_broken) {}
+
+  // Scenario files are read once. kInput when one is wrong by itself.
+  [[nodiscard]] Result<Fitted> fitted(const std::string& environment, const std::string& configuration,
+                                      const std::string& scenario);
+
+ private:
+  [[nodiscard]] Result<language::Scenario> scenario(const std::string& name);
+  [[nodiscard]] Fitted in_numbers(const language::Plan& plan, Fitted fitted) const;
+
+  const PlanSources& sources_;
+  const language::Reader reader_;
+  const bool with_broken_;
+  std::map<std::string, language::Scenario> scenarios_;
+};
+
+}  // namespace chamber::matrix

@@ -1,0 +1,71 @@
+// The options `--only` and `--times`, which change a plan after it is made.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "harness/document/parse.h"
+#include "matrix/plan/plan.h"
+
+namespace chamber::matrix {
+namespace {
+
+// Released versions wrote this prefix too, so it identifies their narrowed results.
+constexpr std::string_view kNotAskedFor = "not asked for: ";
+
+}  // namespace
+
+bool LeftOut::is_narrowing() const {
+  return because.starts_with(kNotAskedFor);
+}
+
+Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::string>>& wanted) {
+  for (const auto& entry : wanted) {
+    const std::string& name = entry.first;
+    const std::vector<std::string>& patterns = entry.second;
+    const auto axis = std::find(plan.axes.begin(), plan.axes.end(), name);
+    if (axis == plan.axes.end()) {
+      return fail(ErrorKind::kInput, "{} has no axis {}{}", plan.matrix, document::quote(name),
+                  document::did_you_mean(name, plan.axes));
+    }
+    const auto place = static_cast<std::size_t>(axis - plan.axes.begin());
+    const std::size_t before = plan.cases.size();
+    std::set<std::string> others;
+    std::vector<SkippedCase> required;
+    std::erase_if(plan.cases, [&](const Case& test) {
+      const std::string& value = test.values[place];
+      // A scenario is known by its name, too.
+      const std::string_view name_alone = std::string_view(value).substr(value.find('/') + 1);
+      const bool fits = std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
+        return fits_pattern(pattern, value) || fits_pattern(pattern, name_alone);
+      });
+      if (!fits) others.insert(value);
+      if (!fits && test.required) required.push_back({test.id, test.values.back()});
+      return !fits;
+    });
+    if (plan.cases.empty()) {
+      return fail(ErrorKind::kInput, "no case of {} has a {} that fits {}{}", plan.matrix, name,
+                  fmt::join(patterns, ", "),
+                  document::did_you_mean(patterns.front(), std::vector<std::string>(others.begin(), others.end())));
+    }
+    if (before == plan.cases.size()) continue;
+    plan.left_out.push_back({.because = fmt::format("{}{} {}", kNotAskedFor, name, fmt::join(patterns, ", ")),
+                             .count = before - plan.cases.size(),
+                             .examples = {},
+                             .required = std::move(required)});
+    plan.pairs = {};
+  }
+  return {};
+}
+
+void repeat(Plan& plan, int times) {
+  const std::vector<Case> once = plan.cases;
+  for (int number = 2; number <= times; ++number) {
+    for (Case test : once) {
+      test.id += fmt::format(".{}", number);
+      plan.cases.push_back(std::move(test));
+    }
+  }
+}
+
+}  // namespace chamber::matrix

@@ -1,0 +1,61 @@
+#include "matrix/plan/scenario_digest.h"
+
+#include "matrix/digest.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber::matrix {
+namespace {
+
+// The scenario first, then its --set; the rest of the arguments says where and how far it is run.
+std::vector<std::string> settings_of(const Case& test) {
+  if (test.arguments.empty()) return {};
+  std::vector<std::string> settings{test.arguments.front()};
+  for (std::size_t i = 1; i + 1 < test.arguments.size(); i += 2) {
+    if (test.arguments[i] == "--set") settings.push_back(test.arguments[i + 1]);
+  }
+  return settings;
+}
+
+Result<document::Json> plan_of(const std::vector<std::string>& settings, const language::Catalogue& catalogue,
+                               const language::Reader& reader) {
+  if (settings.empty()) return fail(ErrorKind::kInput, "a case has no scenario");
+  language::PlanRequest request = CHAMBER_TRY(catalogue.request(settings.front()));
+  request.overrides.assign(settings.begin() + 1, settings.end());
+  return language::to_json(CHAMBER_TRY(language::make_plan(request, reader))).at("plan");
+}
+
+std::string digest_of(const document::Json& json) {
+  Digest digest;
+  digest.add(json.dump());
+  return digest.text();
+}
+
+Result<std::string> digest_of(const std::vector<std::string>& settings, const language::Catalogue& catalogue,
+                              const language::Reader& reader) {
+  document::Json plan = CHAMBER_TRY(plan_of(settings, catalogue, reader));
+  plan.erase("file");  // another checkout is elsewhere
+  return digest_of(plan);
+}
+
+}  // namespace
+
+Result<std::string> ScenarioDigests::of(const Case& test) {
+  std::vector<std::string> settings = settings_of(test);
+  if (const auto known = known_.find(settings); known != known_.end()) return known->second;
+  std::string digest = CHAMBER_TRY(digest_of(settings, catalogue_, reader_));
+  return known_.emplace(std::move(settings), std::move(digest)).first->second;
+}
+
+Result<std::string> ScenarioDigests::stack_of(const Case& test) const {
+  return digest_of(CHAMBER_TRY(plan_of(settings_of(test), catalogue_, reader_)).at("stack"));
+}
+
+std::optional<std::string> ScenarioDigests::changed(const Case& test) const {
+  if (!test.says) return std::nullopt;
+  const auto now = digest_of(settings_of(test), catalogue_, reader_);
+  if (!now) return fmt::format("its scenario can't be read any more: {}", now.error().message());
+  if (*now == *test.says) return std::nullopt;
+  return fmt::format("{} was changed after the plan was made", test.arguments.front());
+}
+
+}  // namespace chamber::matrix

@@ -1,0 +1,326 @@
+#include "reports/gate/gate.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "harness/document/parse.h"
+#include "reports/format/figures.h"
+#include "reports/gate/gate_rules.h"
+#include "reports/matrix/matrix_report.h"
+
+namespace chamber {
+namespace {
+
+using document::Mistakes;
+using document::Node;
+using document::Object;
+using document::Shape;
+using matrix::CaseResult;
+
+constexpr std::array<std::string_view, 3> kVerdicts = {"pass", "fail", "waived"};
+
+Shape<Day> day_shape() {
+  const auto read = [](const Node& node, Mistakes& mistakes) -> std::optional<Day> {
+    const std::optional<Day> day = node.kind == Node::Kind::kScalar ? day_from(node.text) : std::nullopt;
+    if (!day) mistakes.add(node.source, fmt::format("expected a day such as 2026-12-31, found {}", describe(node)));
+    return day;
+  };
+  return {"a day", document::Json{{"type", "string"}, {"format", "date"}}, read,
+          [](Day day) { return document::Json(to_string(day)); }};
+}
+
+// Text in which something is said: blanks alone name nobody.
+Shape<std::string> words_shape(std::size_t most_bytes) {
+  const Shape<std::string> any = document::text(most_bytes);
+  document::Json schema = any.schema();
+  schema["pattern"] = "[^\\s]";
+  const auto read = [any](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+    std::optional<std::string> text = any.read(node, mistakes);
+    if (!text || text->find_first_not_of(" \t\r\n") != std::string::npos) return text;
+    mistakes.add(node.source, "there are only blanks; say it in words");
+    return std::nullopt;
+  };
+  return {any.what(), std::move(schema), read, [any](const std::string& text) { return any.write(text); }};
+}
+
+void check_names(const Gate& gate, const Node&, Mistakes& mistakes) {
+  std::set<std::string> names;
+  for (const GateRule& rule : gate.rules) {
+    if (names.insert(rule.title()).second) continue;
+    mistakes.add(rule.kind.source, fmt::format("there is a rule {} already; give this one a `name`", rule.title()));
+  }
+  std::vector<std::string> known(names.begin(), names.end());
+  known.emplace_back(kKnownDefectsRule);
+  for (const Waiver& waiver : gate.waivers) {
+    if (names.contains(*waiver.rule)) continue;
+    if (*waiver.rule == kKnownDefectsRule) {
+      if (waiver.cases.empty()) mistakes.add(waiver.rule.source, "a waiver of known_defects must name its `cells`");
+      continue;
+    }
+    mistakes.add(waiver.rule.source, fmt::format("no rule is called {}{}", document::quote(*waiver.rule),
+                                                 document::did_you_mean(*waiver.rule, known)));
+  }
+}
+
+bool waives(const Waiver& waiver, const CaseResult& test) {
+  return waiver.cases.empty() || std::any_of(waiver.cases.begin(), waiver.cases.end(), [&](const std::string& pattern) {
+           return matrix::fits_pattern(pattern, test.id);
+         });
+}
+
+std::string words_of(const Waiver& waiver) {
+  return fmt::format("{} is waived{} until {}: {} ({})", *waiver.rule,
+                     waiver.cases.empty() ? "" : fmt::format(" for {}", fmt::join(waiver.cases, ", ")),
+                     to_string(*waiver.until), waiver.reason, waiver.owner);
+}
+
+std::string flake_text(const CaseResult& test) {
+  std::vector<std::string> earlier;
+  for (const matrix::Attempt& attempt : test.attempts) {
+    if (&attempt == test.telling()) continue;
+    earlier.push_back(fmt::format("attempt {} {}: {}", attempt.number, to_string(attempt.status), attempt.why));
+  }
+  return fmt::format("{}: {}", test.id, fmt::join(earlier, "; "));
+}
+
+// Results from different days or machines may have run on different versions, and the gate adds them all up.
+std::vector<std::string> versions_that_ran(const std::vector<CaseResult>& cases) {
+  std::map<std::string, std::map<std::string, std::uint64_t>> runs;
+  for (const CaseResult& test : cases) {
+    for (const matrix::Attempt& attempt : test.attempts) {
+      for (const std::string& engine : attempt.facts.engines) {
+        if (const auto split = component_and_version(engine)) ++runs[split->first][split->second];
+      }
+    }
+  }
+  std::vector<std::string> lines;
+  for (const auto& [component, by_version] : runs) {
+    std::vector<std::string> parts;
+    for (const auto& [version, count] : by_version)
+      parts.push_back(fmt::format("{} ({})", version, plural(count, "run")));
+    lines.push_back(fmt::format("{} {}", component, fmt::join(parts, ", ")));
+  }
+  return lines;
+}
+
+// What a waiver did for its rule.
+enum class Use : std::uint8_t { kNone, kNotEnough, kWaives };
+
+class Judge {
+ public:
+  Judge(const Gate& gate, const Evidence& evidence, Day today)
+      : gate_(gate),
+        evidence_(evidence),
+        today_(today),
+        around_{today, evidence.earlier ? &*evidence.earlier : nullptr},
+        uses_(gate.waivers.size(), Use::kNone) {
+    for (const CaseResult& test : evidence.cases) cases_.push_back(&test);
+  }
+
+  GateResult judge() {
+    GateResult result{.gate = *gate_.name, .about = *gate_.about, .judged = to_string(today_), .pass = true};
+    result.sources = evidence_.sources;
+    result.versions = versions_that_ran(evidence_.cases);
+    for (const GateRule& rule : gate_.rules) result.rules.push_back(judge(rule));
+    if (std::optional<RuleResult> defects = judge_known_defects()) result.rules.push_back(*std::move(defects));
+    result.pass =
+        std::ranges::none_of(result.rules, [](const RuleResult& rule) { return rule.verdict == RuleVerdict::kFail; });
+    for (const CaseResult* const test : cases_) {
+      if (gate::was_retried(*test)) result.flakes.push_back(flake_text(*test));
+      if (test->required || test->status == matrix::Status::kPassed) continue;
+      result.not_required.push_back(text_of(gate::offender(*test)));
+    }
+    result.notes = notes();
+    return result;
+  }
+
+ private:
+  static std::string text_of(const gate::Offender& offender) {
+    return offender.test.empty() ? offender.what : offender.test + ": " + offender.what;
+  }
+
+  RuleResult judge(const GateRule& rule) {
+    const auto& kinds = gate::rule_kinds();
+    const auto kind = std::find_if(kinds.begin(), kinds.end(), [&](const auto& one) { return one.name == *rule.kind; });
+    gate::Cases cases;
+    for (const CaseResult* const test : cases_) {
+      if (!rule.cases || matrix::fits_pattern(*rule.cases, test->id)) cases.push_back(test);
+    }
+    gate::Finding finding = kind->look(rule, cases, around_);
+    if (cases.empty()) finding = {.holds = false, .evidence = "there is no case", .offenders = {}};
+    if (cases.empty() && rule.cases) finding.evidence += " that fits " + *rule.cases;
+    rule_notes_.insert(rule_notes_.end(), finding.notes.begin(), finding.notes.end());
+    RuleResult result = result_of(rule.title(), kind->says(rule), finding);
+    const auto holds_for = [&](const gate::Cases& rest) {
+      return !rest.empty() && kind->look(rule, rest, around_).holds;
+    };
+    if (!finding.holds) waive(holds_for, cases, finding, result);
+    return result;
+  }
+
+  // The rule is shown only when a case has a known defect.
+  std::optional<RuleResult> judge_known_defects() {
+    const gate::Finding finding = gate::known_defects({}, cases_, around_);
+    if (finding.holds) return std::nullopt;
+    RuleResult result =
+        result_of(std::string(kKnownDefectsRule),
+                  "No case failed with a known defect, unless a waiver of known_defects names it", finding);
+    waive([&](const gate::Cases& rest) { return gate::known_defects({}, rest, around_).holds; }, cases_, finding,
+          result);
+    return result;
+  }
+
+  static RuleResult result_of(std::string rule, std::string says, const gate::Finding& finding) {
+    RuleResult result{.rule = std::move(rule), .says = std::move(says), .evidence = finding.evidence};
+    for (const gate::Offender& offender : finding.offenders) result.offenders.push_back(text_of(offender));
+    result.verdict = finding.holds ? RuleVerdict::kPass : RuleVerdict::kFail;
+    return result;
+  }
+
+  // A broken rule is waived when it holds for the cases that no waiver in force names, or when one is for all of it.
+  void waive(const std::function<bool(const gate::Cases&)>& holds_for, const gate::Cases& cases,
+             const gate::Finding& finding, RuleResult& result) {
+    std::vector<std::size_t> waivers;
+    for (std::size_t i = 0; i < gate_.waivers.size(); ++i) {
+      if (*gate_.waivers[i].rule == result.rule && *gate_.waivers[i].until >= today_) waivers.push_back(i);
+    }
+    const auto whole =
+        std::find_if(waivers.begin(), waivers.end(), [&](std::size_t i) { return gate_.waivers[i].cases.empty(); });
+    const auto holds = [&](const std::vector<std::size_t>& used) {
+      gate::Cases rest = cases;
+      for (const std::size_t i : used) {
+        std::erase_if(rest, [&](const CaseResult* test) { return waives(gate_.waivers[i], *test); });
+      }
+      return holds_for(rest);
+    };
+    if (holds(waivers)) {
+      waivers = as_few_as_it_takes(waivers, holds);
+    } else if (whole != waivers.end()) {
+      waivers = {*whole};
+    } else {
+      for (const std::size_t i : waivers)
+        uses_[i] = covers_one(gate_.waivers[i], finding) ? Use::kNotEnough : Use::kNone;
+      return;
+    }
+    result.verdict = RuleVerdict::kWaived;
+    for (const std::size_t i : waivers) {
+      uses_[i] = Use::kWaives;
+      result.waivers.push_back(words_of(gate_.waivers[i]));
+    }
+  }
+
+  template <typename Holds>
+  static std::vector<std::size_t> as_few_as_it_takes(std::vector<std::size_t> waivers, const Holds& holds) {
+    for (std::size_t at = 0; at < waivers.size();) {
+      std::vector<std::size_t> fewer = waivers;
+      fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
+      if (holds(fewer)) {
+        waivers = std::move(fewer);
+      } else {
+        ++at;
+      }
+    }
+    return waivers;
+  }
+
+  static bool covers_one(const Waiver& waiver, const gate::Finding& finding) {
+    return std::any_of(finding.offenders.begin(), finding.offenders.end(), [&](const gate::Offender& offender) {
+      return !offender.test.empty() && waives(waiver, CaseResult{.id = offender.test});
+    });
+  }
+
+  // Patterns of a waiver that name nothing, as misspelt ones do.
+  [[nodiscard]] std::string strangers(const Waiver& waiver) const {
+    std::string names;
+    for (const std::string& pattern : waiver.cases) {
+      const bool fits = std::any_of(cases_.begin(), cases_.end(),
+                                    [&](const CaseResult* test) { return matrix::fits_pattern(pattern, test->id); });
+      if (!fits) names += (names.empty() ? "" : ", ") + pattern;
+    }
+    return names;
+  }
+
+  [[nodiscard]] std::vector<std::string> notes() const {
+    std::vector<std::string> notes = evidence_.notes;
+    for (const std::vector<std::string>& more : {rule_notes_, case_notices(evidence_.cases)}) {
+      notes.insert(notes.end(), more.begin(), more.end());
+    }
+    for (std::size_t i = 0; i < gate_.waivers.size(); ++i) {
+      const Waiver& waiver = gate_.waivers[i];
+      const std::string whose = fmt::format("The waiver of {} by {}", *waiver.rule, waiver.owner);
+      const std::string missing = strangers(waiver);
+      if (!missing.empty()) notes.push_back(fmt::format("{} matches nothing: no case fits {}.", whose, missing));
+      if (*waiver.until < today_) {
+        notes.push_back(fmt::format("{} ran out on {} and counts no more.", whose, to_string(*waiver.until)));
+      } else if (uses_[i] == Use::kWaives) {
+        notes.push_back("WAIVED: " + words_of(waiver));
+      } else if (uses_[i] == Use::kNotEnough) {
+        notes.push_back(whose + " is not enough: the rule is broken without its cases too.");
+      } else if (missing.empty()) {
+        notes.push_back(whose + " is not needed any more: nothing that it names breaks the rule.");
+      }
+    }
+    return notes;
+  }
+
+  const Gate& gate_;
+  const Evidence& evidence_;
+  Day today_;
+  const gate::Surroundings around_;
+  gate::Cases cases_;
+  std::vector<Use> uses_;
+  std::vector<std::string> rule_notes_;
+};
+
+}  // namespace
+
+Shape<Gate> gate_shape() {
+  std::vector<document::Case<GateRule>> cases;
+  for (const gate::RuleKind& kind : gate::rule_kinds()) cases.push_back({kind.name, kind.shape});
+  const Shape<GateRule> rule = document::case_by_value<GateRule>("a rule", "rule", std::move(cases),
+                                                                 [](const GateRule& one) { return *one.kind; });
+  const Shape<Waiver> waiver =
+      Object<Waiver>("a waiver", "Lets a rule be broken until a day; shown wherever the gate is.")
+          .required("rule", &Waiver::rule, document::text(100),
+                    "The name of the rule, or known_defects, which every gate has.")
+          .optional("cells", &Waiver::cases, document::list_of(document::text(200), "a list of patterns", 1),
+                    "Only for cases whose id fits one of these; the whole rule when left out.")
+          .required("owner", &Waiver::owner, words_shape(100), "Who answers for it.")
+          .required("reason", &Waiver::reason, words_shape(500), "Why.")
+          .required("until", &Waiver::until, day_shape(), "The last day on which it holds (UTC).");
+  return Object<Gate>("a gate")
+      .required("name", &Gate::name, document::label("a gate's name"), "What it is called.")
+      .required("about", &Gate::about, document::text(), "What it is for, in one sentence.")
+      .required("rules", &Gate::rules, document::list_of(rule, "a list of rules", 1, 100), "What must hold.")
+      .optional("waivers", &Gate::waivers, document::list_of(waiver, "a list of waivers", 0, 100), "")
+      .rule(check_names);
+}
+
+Result<Gate> read_gate(std::string_view text, std::string_view shown) {
+  Mistakes mistakes;
+  const std::optional<Node> root = document::parse(text, shown, mistakes);
+  std::optional<Gate> gate;
+  if (root) gate = gate_shape().read(*root, mistakes);
+  CHAMBER_CHECK(mistakes.result());
+  return *std::move(gate);
+}
+
+std::string gate_schema() {
+  return document::json_schema(gate_shape(), {"gate.json", "A release gate of chamber"}).dump(2) + "\n";
+}
+
+std::string_view to_string(RuleVerdict verdict) {
+  return kVerdicts.at(static_cast<std::size_t>(verdict));
+}
+
+GateResult judge(const Gate& gate, const Evidence& evidence, Day today) {
+  return Judge(gate, evidence, today).judge();
+}
+
+}  // namespace chamber

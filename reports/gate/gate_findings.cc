@@ -1,0 +1,365 @@
+#include "reports/gate/gate_findings.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "reports/format/figures.h"
+
+namespace chamber::gate {
+
+using matrix::Attempt;
+using matrix::CaseResult;
+using matrix::Status;
+
+namespace {
+
+// The attempt that decides a case which came to a verdict.
+const Attempt* judged(const CaseResult& test) {
+  return test.status == Status::kError ? nullptr : test.telling();
+}
+
+double percent(std::uint64_t part, std::uint64_t whole) {
+  return whole == 0 ? 0 : 100.0 * static_cast<double>(part) / static_cast<double>(whole);
+}
+
+constexpr std::string_view kOutageOf = "outage ";  // begins the names of such budgets
+
+bool wanted(const GateRule& rule, std::string_view workload) {
+  return matrix::fits_pattern(rule.workload.value_or("*"), workload);
+}
+
+struct Measurement {
+  const CaseResult& test;
+  const Attempt& attempt;
+
+  [[nodiscard]] Offender offender(const std::string& what) const {
+    return {test.id, test.attempts.size() > 1 ? fmt::format("attempt {}: {}", attempt.number, what) : what};
+  }
+};
+
+std::vector<Measurement> measurements_of(const Cases& cases) {
+  std::vector<Measurement> all;
+  for (const CaseResult* const test : cases) {
+    for (const Attempt* const attempt : measured_attempts(*test)) all.push_back({*test, *attempt});
+  }
+  return all;
+}
+
+// The longest outage of each workload in the cases that fit, by its budget's name: "outage vault.register".
+std::map<std::string, double> longest_outages(const GateRule& rule, const std::string& pattern, const Cases& cases) {
+  std::map<std::string, double> longest;
+  for (const Measurement& one : measurements_of(cases)) {
+    if (!matrix::fits_pattern(pattern, one.test.id)) continue;
+    for (const matrix::BudgetSeen& budget : one.attempt.facts.budgets) {
+      if (!budget.name.starts_with(kOutageOf)) continue;
+      // The name may end in "reads" or "writes"; clients of the workload have the longest of them.
+      const std::string subject = budget.name.substr(kOutageOf.size());
+      const std::string workload = subject.substr(0, subject.find(' '));
+      if (!wanted(rule, workload) && !wanted(rule, subject)) continue;
+      double& most = longest[workload];
+      // One that was within its budget only as far as was seen may have been as long as that.
+      most = std::max(most, budget.kept ? budget.observed : std::max(budget.observed, budget.limit));
+    }
+  }
+  return longest;
+}
+
+// "vault" of "vault: vault 1.21.0".
+std::string component_of(const std::string& engine) {
+  return engine.substr(0, engine.find(": "));
+}
+
+}  // namespace
+
+Offender offender(const CaseResult& test) {
+  const Attempt* const telling = test.telling();
+  return {test.id, fmt::format("{}: {}", to_string(test.status), telling == nullptr ? test.why : telling->why)};
+}
+
+bool was_retried(const CaseResult& test) {
+  return matrix::is_expected(test.status) && test.attempts.size() > 1;
+}
+
+std::vector<const Attempt*> measured_attempts(const CaseResult& test) {
+  std::vector<const Attempt*> attempts;
+  for (const Attempt& attempt : test.attempts) {
+    if (&attempt == judged(test) || attempt.status == Status::kFailed) attempts.push_back(&attempt);
+  }
+  return attempts;
+}
+
+// A known defect is left to the rule known_defects, so that one waiver covers it.
+Finding required_cases(const GateRule&, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  std::uint64_t required = 0;
+  std::map<Status, std::uint64_t> counts;
+  std::set<std::string> scenarios_not_run;
+  for (const CaseResult* const test : cases) {
+    if (!test->required) continue;
+    ++required;
+    ++counts[test->status];
+    if (test->status == Status::kNotRun)
+      scenarios_not_run.insert(test->values.empty() ? test->id : test->values.back());
+    if (!matrix::is_expected(test->status)) finding.offenders.push_back(offender(*test));
+  }
+  if (required == 0) {
+    return {.holds = false, .evidence = "no case is required, so that nothing was shown", .offenders = {}};
+  }
+  finding.holds = finding.offenders.empty();
+  finding.evidence =
+      fmt::format("{} of {} passed", count_text(counts[Status::kPassed]), plural(required, "required case"));
+  if (const std::uint64_t not_run = counts[Status::kNotRun]; not_run > 0) {
+    finding.evidence += fmt::format("; {} of {} did not run", plural(not_run, "case"),
+                                    plural(scenarios_not_run.size(), "required scenario"));
+  }
+  if (const std::uint64_t known = counts[Status::kKnownDefect]; known > 0) {
+    finding.evidence += fmt::format("; {} (see the rule {})", plural(known, "known defect"), kKnownDefectsRule);
+  }
+  return finding;
+}
+
+Finding known_defects(const GateRule&, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  for (const CaseResult* const test : cases) {
+    if (test->status == Status::kKnownDefect) finding.offenders.push_back(offender(*test));
+  }
+  finding.holds = finding.offenders.empty();
+  finding.evidence = fmt::format("{} failed with a known defect", plural(finding.offenders.size(), "case"));
+  return finding;
+}
+
+Finding nothing_inconclusive(const GateRule&, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  std::uint64_t verdicts = 0;
+  for (const CaseResult* const test : cases) {
+    verdicts += judged(*test) == nullptr ? 0 : 1;
+    if (test->status == Status::kInconclusive) finding.offenders.push_back(offender(*test));
+  }
+  finding.holds = verdicts > 0 && finding.offenders.empty();
+  finding.evidence = verdicts == 0 ? "no case came to a verdict"
+                                   : fmt::format("{} of {} inconclusive", count_text(finding.offenders.size()),
+                                                 plural(verdicts, "verdict"));
+  return finding;
+}
+
+Finding availability(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  struct Sum {
+    std::uint64_t operations = 0;
+    std::uint64_t served = 0;
+    std::vector<Offender> lost;
+  };
+  std::map<std::string, Sum> sums;
+  for (const Measurement& one : measurements_of(cases)) {
+    for (const matrix::Service& service : one.attempt.facts.services) {
+      if (!wanted(rule, service.workload)) continue;
+      Sum& sum = sums[service.workload];
+      sum.operations += service.operations;
+      sum.served += service.served;
+      if (service.served < service.operations) {
+        sum.lost.push_back(
+            one.offender(fmt::format("{}: {} of {} operations were not served", service.workload,
+                                     count_text(service.operations - service.served), count_text(service.operations))));
+      }
+    }
+  }
+  Finding finding;
+  const double least = (**rule.at_least).percent;
+  for (auto& [workload, sum] : sums) {
+    const double share = percent(sum.served, sum.operations);
+    finding.evidence += fmt::format("{}{} {:.3f} % of {}", finding.evidence.empty() ? "" : "; ", workload, share,
+                                    count_text(sum.operations));
+    if (sum.operations > 0 && share >= least) continue;
+    finding.offenders.push_back({"", fmt::format("{}: {:.3f} %, at least {} %", workload, share, least)});
+    finding.offenders.insert(finding.offenders.end(), sum.lost.begin(), sum.lost.end());
+  }
+  finding.holds = !sums.empty() && finding.offenders.empty();
+  if (sums.empty()) finding.evidence = "nothing was measured outside of faults";
+  return finding;
+}
+
+Finding latency(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  double worst = 0;
+  std::uint64_t measured = 0;
+  const double most = seconds(**rule.limit) * 1000;
+  for (const Measurement& one : measurements_of(cases)) {
+    for (const matrix::Service& service : one.attempt.facts.services) {
+      if (!wanted(rule, service.workload) || !service.p99_ms) continue;
+      ++measured;
+      worst = std::max(worst, *service.p99_ms);
+      if (*service.p99_ms < most) continue;
+      finding.offenders.push_back(
+          one.offender(fmt::format("{}: p99 {}", service.workload, milliseconds_text(*service.p99_ms))));
+    }
+  }
+  finding.holds = measured > 0 && finding.offenders.empty();
+  finding.evidence = measured == 0
+                         ? "nothing was measured outside of faults"
+                         : fmt::format("worst p99 {} in {}", milliseconds_text(worst), plural(measured, "measurement"));
+  return finding;
+}
+
+Finding outages(const GateRule&, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  std::uint64_t measured = 0;
+  std::uint64_t known = 0;
+  for (const Measurement& one : measurements_of(cases)) {
+    for (const matrix::BudgetSeen& budget : one.attempt.facts.budgets) {
+      if (!budget.name.starts_with("outage")) continue;
+      ++measured;
+      if (budget.kept) continue;
+      if (one.attempt.status == Status::kKnownDefect) {
+        ++known;
+        continue;
+      }
+      const bool within = budget.observed <= budget.limit;
+      finding.offenders.push_back(
+          one.offender(fmt::format("{}: {}, at most {}{}", budget.name, quantity_text(budget.observed, budget.unit),
+                                   quantity_text(budget.limit, budget.unit), within ? ", as far as was seen" : "")));
+    }
+  }
+  finding.holds = measured > 0 && finding.offenders.empty();
+  finding.evidence =
+      measured == 0 ? "no outage was measured against a budget"
+                    : fmt::format("{} of {} within budget", count_text(measured - known - finding.offenders.size()),
+                                  plural(measured, "outage"));
+  if (known > 0) finding.evidence += fmt::format("; {} over budget with a known defect", count_text(known));
+  return finding;
+}
+
+Finding error_budget(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  constexpr double kMonth = 30 * 24 * 60 * 60;
+  Finding finding;
+  std::map<std::string, double> spent;
+  for (const GateHarm& harm : rule.harms) {
+    const std::map<std::string, double> longest = longest_outages(rule, *harm.cases, cases);
+    if (longest.empty()) finding.offenders.push_back({"", "no outage was measured in " + *harm.cases});
+    for (const auto& [workload, outage] : longest) spent[workload] += outage * static_cast<double>(harm.times);
+  }
+  const double budget = kMonth * (100 - (**rule.at_least).percent) / 100;
+  for (const auto& [workload, sum] : spent) {
+    finding.evidence += fmt::format("{}{} {} of {} a month", finding.evidence.empty() ? "" : "; ", workload,
+                                    seconds_text(sum), seconds_text(budget));
+    if (sum <= budget) continue;
+    finding.offenders.push_back(
+        {"", fmt::format("{}: {} a month, at most {}", workload, seconds_text(sum), seconds_text(budget))});
+  }
+  finding.holds = !spent.empty() && finding.offenders.empty();
+  if (spent.empty()) finding.evidence = "no outage was measured";
+  return finding;
+}
+
+Finding bring_up(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  double worst = 0;
+  std::uint64_t measured = 0;
+  for (const Measurement& one : measurements_of(cases)) {
+    const double took = one.attempt.facts.bring_up_s;
+    if (took <= 0) continue;
+    ++measured;
+    worst = std::max(worst, took);
+    if (took >= seconds(**rule.limit)) finding.offenders.push_back(one.offender(seconds_text(took)));
+  }
+  finding.holds = measured > 0 && finding.offenders.empty();
+  finding.evidence = measured == 0
+                         ? "no deployment was measured"
+                         : fmt::format("slowest of {}: {}", plural(measured, "deployment"), seconds_text(worst));
+  return finding;
+}
+
+Finding flakes(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  std::uint64_t ran = 0;
+  for (const CaseResult* const test : cases) {
+    ran += test->attempts.empty() ? 0 : 1;
+    if (was_retried(*test)) finding.offenders.push_back({test->id, "first " + test->attempts.front().why});
+  }
+  const double share = percent(finding.offenders.size(), ran);
+  finding.evidence = ran == 0 ? "nothing was run"
+                              : fmt::format("{} of {} ({:.2f} %)", plural(finding.offenders.size(), "flake"),
+                                            plural(ran, "case"), share);
+  finding.holds = ran > 0 && share <= (**rule.at_most).percent;
+  if (finding.holds) finding.offenders.clear();
+  return finding;
+}
+
+Finding chaos(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  double survived_s = 0;
+  std::uint64_t faults = 0;
+  for (const CaseResult* const test : cases) {
+    const Attempt* const attempt = judged(*test);
+    if (attempt == nullptr || (attempt->facts.faults == 0 && attempt->facts.violations.empty())) continue;
+    if (test->status == Status::kFailed) finding.offenders.push_back(offender(*test));
+    // A fault that is not proven hurt nobody, as far as is known.
+    if (test->status != Status::kPassed || attempt->facts.faults_proved < attempt->facts.faults) continue;
+    survived_s += attempt->facts.load_s;
+    faults += attempt->facts.faults;
+  }
+  const double least = seconds(**rule.limit);
+  if (survived_s < least) {
+    finding.offenders.push_back({"", fmt::format("{}, at least {}", seconds_text(survived_s), seconds_text(least))});
+  }
+  finding.holds = finding.offenders.empty();
+  finding.evidence = fmt::format("{} under load with {}", seconds_text(survived_s), plural(faults, "proven fault"));
+  return finding;
+}
+
+// A stand-in at any attempt is one: nobody knows what the real engine would have done.
+Finding real_engines(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  Finding finding;
+  std::uint64_t ran = 0;
+  std::set<std::string> there;
+  const auto asked = [&rule](const std::string& component) {
+    const std::vector<std::string>& only = rule.components;
+    return only.empty() || std::find(only.begin(), only.end(), component) != only.end();
+  };
+  for (const CaseResult* const test : cases) {
+    std::set<std::string> stand_ins;
+    bool told = false;
+    for (const Attempt& attempt : test->attempts) {
+      for (const std::string& engine : attempt.facts.engines) there.insert(component_of(engine));
+      told = told || !attempt.facts.engines.empty();
+      stand_ins.insert(attempt.facts.stand_ins.begin(), attempt.facts.stand_ins.end());
+    }
+    ran += told ? 1 : 0;
+    for (const std::string& component : stand_ins) {
+      if (asked(component)) finding.offenders.push_back({test->id, component + " was not the real engine"});
+    }
+  }
+  finding.evidence = ran == 0
+                         ? "no case tells which engines ran"
+                         : fmt::format("{} in {}", plural(finding.offenders.size(), "stand-in"), plural(ran, "case"));
+  for (const std::string& component : rule.components) {
+    if (!there.contains(component)) finding.offenders.push_back({"", component + " ran in no case"});
+  }
+  finding.holds = ran > 0 && finding.offenders.empty();
+  return finding;
+}
+
+// By the attempts that count: what is older than that says little of today's release.
+Finding age(const GateRule& rule, const Cases& cases, const Surroundings& around) {
+  Finding finding;
+  std::optional<Day> oldest;
+  for (const CaseResult* const test : cases) {
+    const Attempt* const attempt = test->telling();
+    if (attempt == nullptr) continue;
+    const std::optional<Day> day = day_of(attempt->started);
+    if (!day) {
+      finding.offenders.push_back({test->id, "it does not tell when it was run"});
+      continue;
+    }
+    oldest = std::min(oldest.value_or(*day), *day);
+    // What is dated after today can't be older or younger than anything: one of the clocks was wrong.
+    const bool young = around.today - *day <= **rule.limit && *day <= around.today;
+    if (!young) finding.offenders.push_back({test->id, "run on " + to_string(*day)});
+  }
+  finding.holds = oldest && finding.offenders.empty();
+  finding.evidence = oldest ? "the oldest was run on " + to_string(*oldest) : "nothing was run";
+  return finding;
+}
+
+}  // namespace chamber::gate

@@ -1,0 +1,55 @@
+// The finding of each rule of a gate: whether it holds for some cases, and the evidence. Internal to this folder.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/gate/gate.h"
+
+namespace chamber::gate {
+
+struct Offender {
+  std::string test;  // its id; empty when it is all of them together
+  std::string what;  // "99.2 % of vault.register, at least 99.9 %"
+};
+
+struct Finding {
+  bool holds = false;
+  std::string evidence;  // one line
+  std::vector<Offender> offenders;
+  std::vector<std::string> notes = {};  // what the rule could not judge
+};
+
+using Cases = std::vector<const matrix::CaseResult*>;
+
+// What a rule may look at beside the cases.
+struct Surroundings {
+  Day today;
+  const EarlierRelease* earlier = nullptr;  // none: nobody said where results are kept
+};
+
+// "failed: linearizable vault.register: …"
+[[nodiscard]] Offender offender(const matrix::CaseResult& test);
+
+// True when the case ended as a pass or a known defect, but needed more than one attempt.
+[[nodiscard]] bool was_retried(const matrix::CaseResult& test);
+
+// The attempts whose figures count: the one that decides the case, and every other that failed. A retry does not erase
+// what a failed attempt measured. An inconclusive attempt that was retried measured nothing reliable.
+[[nodiscard]] std::vector<const matrix::Attempt*> measured_attempts(const matrix::CaseResult& test);
+
+[[nodiscard]] Finding required_cases(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding known_defects(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding nothing_inconclusive(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding availability(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding latency(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding outages(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding error_budget(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding bring_up(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding flakes(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding chaos(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding real_engines(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding no_regression(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] Finding age(const GateRule& rule, const Cases& cases, const Surroundings& around);
+
+}  // namespace chamber::gate

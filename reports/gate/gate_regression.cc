@@ -1,0 +1,117 @@
+// The rule no_regression: the figures of the cases against those of the baseline release.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "reports/format/figures.h"
+#include "reports/gate/gate_findings.h"
+
+namespace chamber::gate {
+namespace {
+
+struct Candidate {
+  std::vector<Measured> figures;
+  std::map<std::string, std::size_t> runs;  // by scenario; 0 when none of its cases ran
+  VersionSets versions;
+};
+
+Candidate candidate_of(const Cases& cases) {
+  Candidate candidate;
+  for (const matrix::CaseResult* const test : cases) {
+    // The scenario is the last axis.
+    const std::string& scenario = test->values.empty() ? test->id : test->values.back();
+    std::size_t& runs = candidate.runs[scenario];
+    for (const matrix::Attempt* const attempt : measured_attempts(*test)) {
+      const matrix::Facts& facts = attempt->facts;
+      if (facts.command.empty() || facts.is_broken_on_purpose()) continue;
+      ++runs;
+      const std::vector<Measured> figures = figures_of(scenario, facts);
+      candidate.figures.insert(candidate.figures.end(), figures.begin(), figures.end());
+      for (const std::string& engine : facts.engines) {
+        if (const auto split = component_and_version(engine)) candidate.versions[split->first].insert(split->second);
+      }
+    }
+  }
+  return candidate;
+}
+
+// A scenario that was to run and did not is short of runs. It must not do better than one that ran once.
+std::vector<Difference> compare_with(const EarlierRelease& baseline, const Candidate& candidate) {
+  std::vector<Difference> all = differences(baseline.figures, candidate.figures);
+  for (Difference& one : all) {
+    const auto runs = candidate.runs.find(one.scenario);
+    const bool did_not_run = runs != candidate.runs.end() && runs->second == 0;
+    if (one.change == Change::kOnlyBefore && did_not_run) one.change = Change::kTooFewRuns;
+  }
+  return all;
+}
+
+// One offender for each scenario, with the figure that lacks the most runs.
+std::vector<Offender> short_of_runs(const std::vector<Difference>& all, const std::string& baseline) {
+  std::map<std::string, const Difference*> shortest;
+  for (const Difference& one : all) {
+    if (one.change != Change::kTooFewRuns) continue;
+    const Difference*& known = shortest[one.scenario];
+    if (known == nullptr || one.missing > known->missing) known = &one;
+  }
+  std::vector<Offender> offenders;
+  for (const auto& [scenario, one] : shortest) {
+    offenders.push_back(
+        {"", fmt::format("{} was not compared: it has {} now and {} in {}, and needs {} on each side", scenario,
+                         plural(one->runs_after, "run"), count_text(one->runs_before), baseline, runs_per_side())});
+  }
+  return offenders;
+}
+
+// More runs would not help a figure that only one side has, so it is named and does not break the rule.
+void note_one_sided(const std::vector<Difference>& all, Change side, const std::string& where, Finding& finding) {
+  std::set<std::string> scenarios;
+  std::uint64_t figures = 0;
+  for (const Difference& one : all) {
+    if (one.change != side) continue;
+    ++figures;
+    scenarios.insert(one.scenario);
+  }
+  if (figures == 0) return;
+  finding.evidence += fmt::format("; {} measured only in {}", plural(figures, "figure"), where);
+  finding.notes.push_back(fmt::format("no_regression did not compare {} measured only in {}, in these scenarios: {}.",
+                                      plural(figures, "figure"), where, fmt::join(scenarios, ", ")));
+}
+
+}  // namespace
+
+Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& around) {
+  if (around.earlier == nullptr || around.earlier->release.empty()) {
+    return {.holds = false,
+            .evidence = around.earlier == nullptr
+                            ? "no results store is configured; use --results"
+                            : "no earlier release in the results store passed this gate; waive this rule for the first",
+            .offenders = {}};
+  }
+  const EarlierRelease& baseline = *around.earlier;
+  const Candidate candidate = candidate_of(cases);
+  const std::vector<Difference> all = compare_with(baseline, candidate);
+  Finding finding;
+  for (const Difference& one : all) {
+    if (one.change == Change::kWorse) finding.offenders.push_back({"", one.text()});
+  }
+  const auto compared = static_cast<std::uint64_t>(std::ranges::count_if(all, &Difference::was_compared));
+  finding.evidence =
+      fmt::format("{} of {} worse than in {}", finding.offenders.size(), plural(compared, "figure"), baseline.release);
+  if (const std::vector<Offender> lacking = short_of_runs(all, baseline.release); !lacking.empty()) {
+    finding.evidence += fmt::format("; {} not compared, {} missing", plural(lacking.size(), "scenario"),
+                                    plural(missing_runs(all), "run"));
+    finding.offenders.insert(finding.offenders.end(), lacking.begin(), lacking.end());
+  }
+  note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);
+  note_one_sided(all, Change::kOnlyAfter, "this release", finding);
+  if (const std::string changes = version_changes(baseline.versions, candidate.versions); !changes.empty()) {
+    finding.notes.push_back(fmt::format("The baseline {} ran on other versions: {}.", baseline.release, changes));
+  }
+  finding.holds = compared > 0 && finding.offenders.empty();
+  return finding;
+}
+
+}  // namespace chamber::gate

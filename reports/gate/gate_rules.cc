@@ -1,0 +1,168 @@
+#include "reports/gate/gate_rules.h"
+
+#include <fmt/ranges.h>
+
+#include "reports/format/figures.h"
+
+namespace chamber::gate {
+namespace {
+
+using document::Object;
+using document::Shape;
+
+std::string seconds_of(const document::Located<Duration>& limit) {
+  return seconds_text(seconds(*limit));
+}
+
+// Each with the keys that all rules have.
+Object<GateRule> rule_object(const std::string& name, const std::string& doc) {
+  Object<GateRule> object("a rule of " + name, doc);
+  object.required("rule", &GateRule::kind, document::exactly(name), doc)
+      .optional("name", &GateRule::name, document::text(100), "Tells it from another rule of its kind.")
+      .optional("cells", &GateRule::cases, document::text(200), "Only cases whose id fits this pattern.");
+  return object;
+}
+
+Object<GateRule> with_workload(Object<GateRule> object) {
+  object.optional("workload", &GateRule::workload, document::text(100), "Only workloads that fit this pattern.");
+  return object;
+}
+
+Shape<GateRule> with_time(Object<GateRule> object, const char* key, const char* doc) {
+  const Shape<Duration> any = document::duration({std::chrono::milliseconds(1), std::chrono::hours(24 * 365)});
+  object.required(key, &GateRule::limit, any, doc);
+  return object;
+}
+
+Shape<GateHarm> harm_shape() {
+  return Object<GateHarm>("a harm")
+      .required("cells", &GateHarm::cases, document::text(200), "Cases whose id fits this pattern: the longest counts.")
+      .required("times", &GateHarm::times, document::whole({1, 100'000}), "How often a month has it.");
+}
+
+std::string which(const GateRule& rule, const char* all) {
+  return rule.workload ? "of " + *rule.workload : all;
+}
+
+using Kinds = std::vector<RuleKind>;
+
+void add(Kinds& kinds, const std::string& name, const std::string& doc, Shape<GateRule> shape,
+         std::string (*says)(const GateRule&), Finding (*look)(const GateRule&, const Cases&, const Surroundings&)) {
+  kinds.push_back({name, doc, std::move(shape), says, look});
+}
+
+// Those about what was measured.
+void add_figures(Kinds& kinds) {
+  std::string doc =
+      "The share of operations outside of declared faults that were served, of each workload over all cases.";
+  Object<GateRule> object = with_workload(rule_object("availability", doc));
+  object.required("at_least", &GateRule::at_least, document::percentage(), "Such as 99.9%.");
+  add(
+      kinds, "availability", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("Availability {} outside of declared faults is at least {} %",
+                           which(rule, "of every workload"), (**rule.at_least).percent);
+      },
+      availability);
+  doc = "The p99 of each case outside of declared faults, from the intended start.";
+  add(
+      kinds, "latency", doc, with_time(with_workload(rule_object("latency", doc)), "p99", "Below this."),
+      [](const GateRule& rule) {
+        return fmt::format("The p99 {} outside of declared faults is below {}", which(rule, "of every workload"),
+                           seconds_of(*rule.limit));
+      },
+      latency);
+  doc = "Each outage that a scenario gives a budget was within it, also in a failed attempt that was retried.";
+  add(
+      kinds, "outages", doc, rule_object("outages", doc),
+      [](const GateRule&) { return std::string("Every outage after a fault was within its budget"); }, outages);
+  doc = "The outages that were measured, as often as a month has each, leave this share of the month.";
+  object = with_workload(rule_object("error_budget", doc));
+  object.required("at_least", &GateRule::at_least, document::percentage(), "Such as 99.9%, which is 43 min a month.")
+      .required("harms", &GateRule::harms, document::list_of(harm_shape(), "a list of harms", 1, 100),
+                "What happens in a month.");
+  add(
+      kinds, "error_budget", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("What a month brings leaves {} % of it {}", (**rule.at_least).percent,
+                           which(rule, "for every workload"));
+      },
+      error_budget);
+  doc = "How long a deployment takes until it is semantically ready.";
+  add(
+      kinds, "bring_up", doc, with_time(rule_object("bring_up", doc), "at_most", "Less than this."),
+      [](const GateRule& rule) {
+        return fmt::format("A deployment{} is ready in less than {}", rule.cases ? " of " + *rule.cases : "",
+                           seconds_of(*rule.limit));
+      },
+      bring_up);
+}
+
+Kinds make_kinds() {
+  Kinds kinds;
+  std::string doc =
+      "Every case that the matrix calls required ran and passed; a case that --only left out did not run.";
+  add(
+      kinds, "required_cells", doc, rule_object("required_cells", doc),
+      [](const GateRule&) { return std::string("Every required case ran and passed"); }, required_cases);
+  add_figures(kinds);
+  doc = "The share of cases that passed only when they were run again.";
+  Object<GateRule> object = rule_object("flakes", doc);
+  object.required("at_most", &GateRule::at_most, document::percentage(), "Such as 2%.");
+  add(
+      kinds, "flakes", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("At most {} % of the cases are flakes", (**rule.at_most).percent);
+      },
+      flakes);
+  doc = "Time under load in cases with faults, all proven, that passed; a violation in one of them breaks the rule.";
+  add(
+      kinds, "chaos", doc, with_time(rule_object("chaos", doc), "at_least", "Such as 8h."),
+      [](const GateRule& rule) {
+        return fmt::format("At least {} under load with faults, and no violation", seconds_of(*rule.limit));
+      },
+      chaos);
+  doc = "No case is inconclusive.";
+  add(
+      kinds, "nothing_inconclusive", doc, rule_object("nothing_inconclusive", doc),
+      [](const GateRule&) { return std::string("No verdict is inconclusive"); }, nothing_inconclusive);
+  doc = "No stand-in took the place of a real engine, and none was broken on purpose.";
+  object = rule_object("real_engines", doc);
+  object.optional("components", &GateRule::components, document::list_of(document::text(100), "a list of components"),
+                  "Only these; all when left out.");
+  add(
+      kinds, "real_engines", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("Only real engines ran{}",
+                           rule.components.empty() ? "" : fmt::format(" of {}", fmt::join(rule.components, ", ")));
+      },
+      real_engines);
+  doc = "No case was run longer ago than this, in days of UTC.";
+  object = rule_object("age", doc);
+  object.required("at_most", &GateRule::limit,
+                  document::duration({std::chrono::hours(24), std::chrono::hours(24 * 3650)}), "Such as 168h, a week.");
+  add(
+      kinds, "age", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("No result is older than {}",
+                           plural(static_cast<std::uint64_t>(**rule.limit / std::chrono::hours(24)), "day"));
+      },
+      age);
+  doc =
+      "No outage, latency, availability or bring-up is worse than in the latest earlier release that passed this gate. "
+      "Every scenario needs enough runs on both sides.";
+  add(
+      kinds, "no_regression", doc, rule_object("no_regression", doc),
+      [](const GateRule&) { return std::string("Nothing is worse than in the last release that passed the gate"); },
+      no_regression);
+  return kinds;
+}
+
+}  // namespace
+
+const std::vector<RuleKind>& rule_kinds() {
+  static const std::vector<RuleKind> kinds = make_kinds();
+  return kinds;
+}
+
+}  // namespace chamber::gate

@@ -1,0 +1,21 @@
+// The kinds of rule that a gate can have: how each is written, and its finding. Internal to this folder.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/gate/gate.h"
+#include "reports/gate/gate_findings.h"
+
+namespace chamber::gate {
+
+struct RuleKind {
+  std::string name;
+  std::string doc;
+  document::Shape<GateRule> shape;
+  std::string (*says)(const GateRule& rule);
+  Finding (*look)(const GateRule& rule, const Cases& cases, const Surroundings& around);
+};
+[[nodiscard]] const std::vector<RuleKind>& rule_kinds();
+
+}  // namespace chamber::gate

@@ -1,0 +1,93 @@
+#include "reports/gate/statistics.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace chamber {
+namespace {
+
+constexpr std::size_t kExactUpTo = 40;
+
+// Twice the rank of each value, so that those that share one have a whole number, too.
+std::vector<std::size_t> doubled_ranks(const std::vector<double>& values) {
+  std::vector<std::size_t> order(values.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return values[a] < values[b]; });
+  std::vector<std::size_t> ranks(values.size());
+  for (std::size_t first = 0; first < order.size();) {
+    std::size_t last = first;
+    while (last + 1 < order.size() && values[order[last + 1]] == values[order[first]]) ++last;
+    for (std::size_t i = first; i <= last; ++i) ranks[order[i]] = first + last + 2;
+    first = last + 1;
+  }
+  return ranks;
+}
+
+// Of all ways to choose `chosen` of the ranks, the share whose sum is at least `sum`.
+double share_at_least(const std::vector<std::size_t>& ranks, std::size_t chosen, std::size_t sum) {
+  const std::size_t most = std::accumulate(ranks.begin(), ranks.end(), std::size_t{0});
+  // ways[k][s]: choices of k ranks with the sum s.
+  std::vector<std::vector<double>> ways(chosen + 1, std::vector<double>(most + 1, 0));
+  ways[0][0] = 1;
+  for (const std::size_t rank : ranks) {
+    for (std::size_t k = chosen; k > 0; --k) {
+      for (std::size_t s = most; s >= rank; --s) ways[k][s] += ways[k - 1][s - rank];
+    }
+  }
+  const std::vector<double>& all = ways[chosen];
+  const auto from = all.begin() + static_cast<std::ptrdiff_t>(sum);
+  return std::accumulate(from, all.end(), 0.0) / std::accumulate(all.begin(), all.end(), 0.0);
+}
+
+}  // namespace
+
+double median(std::vector<double> values) {
+  if (values.empty()) return 0;
+  const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
+  std::nth_element(values.begin(), middle, values.end());
+  if (values.size() % 2 == 1) return *middle;
+  return (*std::max_element(values.begin(), middle) + *middle) / 2;
+}
+
+double higher_by_chance(const std::vector<double>& before, const std::vector<double>& after) {
+  if (before.empty() || after.empty()) return 1;
+  std::vector<double> all = after;
+  all.insert(all.end(), before.begin(), before.end());
+  const std::vector<std::size_t> ranks = doubled_ranks(all);
+  const auto sum =
+      std::accumulate(ranks.begin(), ranks.begin() + static_cast<std::ptrdiff_t>(after.size()), std::size_t{0});
+  if (all.size() <= kExactUpTo) return share_at_least(ranks, after.size(), sum);
+  const auto n = static_cast<double>(after.size());
+  const auto total = static_cast<double>(all.size());
+  const double mean = n * (total + 1);  // of doubled ranks
+  double squares = 0;
+  for (const std::size_t rank : ranks) squares += std::pow(static_cast<double>(rank) - (total + 1), 2);
+  const double variance = n * (total - n) / (total * (total - 1)) * squares;
+  if (variance <= 0) return 1;
+  return std::erfc((static_cast<double>(sum) - 1 - mean) / std::sqrt(2 * variance)) / 2;
+}
+
+std::size_t runs_needed(double limit) {
+  double ways = 1;  // 2n over n
+  std::size_t n = 0;
+  while (1 / ways >= limit) {
+    ++n;
+    const auto k = static_cast<double>(n);
+    ways *= 2 * (2 * k - 1) / k;
+  }
+  return n;
+}
+
+Interval share_interval(std::size_t some, std::size_t all) {
+  if (all == 0) return {};
+  constexpr double kZ = 1.959964;  // 95 %
+  const auto n = static_cast<double>(all);
+  const double share = static_cast<double>(some) / n;
+  const double middle = share + kZ * kZ / (2 * n);
+  const double half = kZ * std::sqrt(share * (1 - share) / n + kZ * kZ / (4 * n * n));
+  const double scale = 1 + kZ * kZ / n;
+  return {std::max(0.0, (middle - half) / scale), std::min(1.0, (middle + half) / scale)};
+}
+
+}  // namespace chamber

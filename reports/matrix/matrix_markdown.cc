@@ -1,0 +1,113 @@
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/matrix/matrix_report.h"
+
+namespace chamber {
+namespace {
+
+using matrix::CaseResult;
+using matrix::MatrixResult;
+using matrix::Status;
+
+constexpr std::size_t kMostInText = 20;
+constexpr std::size_t kMostCases = 5;  // named with a group
+constexpr std::size_t kMostFlakes = 20;
+constexpr std::size_t kMostNotices = 50;
+
+std::string_view sign(Status status) {
+  constexpr std::array<std::string_view, matrix::kStatuses> kSigns = {"✅", "❌", "❔", "💥", "➖", "🐞"};
+  return kSigns.at(static_cast<std::size_t>(status));
+}
+
+std::string verdict(const MatrixResult& result) {
+  const std::string_view word = result.verdict();
+  const std::string_view sign = word == "pass" ? "✅" : word == "fail" ? "❌" : word == "error" ? "💥" : "❔";
+  return fmt::format("{} {}", sign, word);
+}
+
+// Rows by the first axis, columns by the second: what a reader of a pull request wants to see at once.
+std::string map_of(const MatrixResult& result) {
+  if (result.axes.size() < 2 || result.cases.empty()) return "";
+  std::vector<std::string> rows;
+  std::vector<std::string> columns;
+  std::map<std::pair<std::string, std::string>, std::array<std::uint64_t, matrix::kStatuses>> counts;
+  const auto add = [](std::vector<std::string>& names, const std::string& name) {
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  };
+  for (const CaseResult& test : result.cases) {
+    add(rows, test.values[0]);
+    add(columns, test.values[1]);
+    ++counts[{test.values[0], test.values[1]}].at(static_cast<std::size_t>(test.status));
+  }
+  std::string out = fmt::format("\n| {} |", escape_markdown(result.axes[0] + " / " + result.axes[1]));
+  for (const std::string& column : columns) out += fmt::format(" {} |", escape_markdown(column));
+  out += "\n|---|";
+  for (std::size_t i = 0; i < columns.size(); ++i) out += "---|";
+  for (const std::string& row : rows) {
+    out += fmt::format("\n| {} |", escape_markdown(row));
+    for (const std::string& column : columns) {
+      std::string text;
+      for (std::size_t i = 0; i < matrix::kStatuses; ++i) {
+        const std::uint64_t count = counts[{row, column}].at(i);
+        if (count > 0) text += fmt::format(" {} {}", sign(static_cast<Status>(i)), count);
+      }
+      out += text + " |";
+    }
+  }
+  return out + "\n";
+}
+
+std::string names_of(const std::vector<const CaseResult*>& cases) {
+  std::string names;
+  for (std::size_t i = 0; i < std::min(cases.size(), kMostCases); ++i) {
+    names += (i > 0 ? ", " : "") + escape_markdown(cases[i]->id);
+  }
+  if (cases.size() > kMostCases) names += fmt::format(" and {} more", cases.size() - kMostCases);
+  return names;
+}
+
+std::string notices_markdown(const MatrixResult& result) {
+  const std::vector<std::string> notices = case_notices(result.cases);
+  if (notices.empty()) return "";
+  std::string out = "\n**Known defects and checks that are not enforced:**\n\n";
+  for (std::size_t i = 0; i < std::min(notices.size(), kMostNotices); ++i) {
+    out += fmt::format("- {}\n", escape_markdown(notices[i]));
+  }
+  if (notices.size() > kMostNotices) out += fmt::format("- and {} more\n", notices.size() - kMostNotices);
+  return out;
+}
+
+}  // namespace
+
+std::string render_matrix_markdown(const MatrixResult& result) {
+  std::string out = fmt::format("### {}: matrix {}\n\n{}, in {}.\n", verdict(result), escape_markdown(result.matrix),
+                                cases_text(result), seconds_text(result.wall_s));
+  for (const std::string& note : result.notes) out += fmt::format("\n> {}\n", escape_markdown(note));
+  if (result.of > 1) out += fmt::format("\nShard {} of {}.\n", result.shard, result.of);
+  out += map_of(result);
+  const std::vector<CauseGroup> groups = group_by_cause(result);
+  if (!groups.empty()) out += "\n| | Cases | Cause | Which |\n|---|---|---|---|\n";
+  for (std::size_t i = 0; i < std::min(groups.size(), kMostInText); ++i) {
+    const CauseGroup& group = groups[i];
+    out += fmt::format("| {} {} | {} | {} | {} |\n", sign(group.status), to_string(group.status), group.cases.size(),
+                       escape_markdown(group.why), names_of(group.cases));
+  }
+  if (groups.size() > kMostInText)
+    out += fmt::format("\n{} more causes are in the report.\n", groups.size() - kMostInText);
+  std::vector<const CaseResult*> flakes;
+  for (const CaseResult& test : result.cases) {
+    if (test.flaky()) flakes.push_back(&test);
+  }
+  if (!flakes.empty()) out += "\n**Flakes**, which passed only when they were run again:\n\n";
+  for (std::size_t i = 0; i < std::min(flakes.size(), kMostFlakes); ++i) {
+    out += fmt::format("- {}: {}\n", escape_markdown(flakes[i]->id), escape_markdown(flakes[i]->attempts.front().why));
+  }
+  if (flakes.size() > kMostFlakes) out += fmt::format("- and {} more\n", flakes.size() - kMostFlakes);
+  return out + notices_markdown(result);
+}
+
+}  // namespace chamber

@@ -1,0 +1,41 @@
+// Compares the defects that a scenario declares with the versions that ran and with the verdict. The outcome is derived
+// from the record and the verdict each time, so it stays right when a history is checked again.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/run/report.h"
+
+namespace chamber {
+
+// Fills in `ran` and `affected`. Returns kInput when `versions` is not a version requirement.
+[[nodiscard]] Result<RunRecord::KnownDefect> with_version_that_ran(RunRecord::KnownDefect defect,
+                                                                   const std::vector<RunRecord::Engine>& engines);
+
+enum class DefectOutcome : std::uint8_t {
+  kReproduced,      // one of its checks failed on an affected version
+  kNotReproduced,   // none of its checks failed on an affected version
+  kPassesOutside,   // the run passed on a version that is not affected
+  kNotApplicable,   // the run did not pass, and its version is not affected
+  kVersionUnknown,  // the server did not run, or the run does not record its version
+};
+
+struct DefectFinding {
+  DefectOutcome outcome = DefectOutcome::kVersionUnknown;
+  std::string text;  // one sentence for every report
+};
+// One finding for each of the record's known defects, in the same order.
+[[nodiscard]] std::vector<DefectFinding> defect_findings(const Report& report);
+
+// Describes the defects that explain the run's failure. It is empty unless they explain every failed check, nothing
+// else is wrong with the run, and nothing was broken on purpose.
+[[nodiscard]] std::string known_defect_of(const Report& report);
+
+// The verdict with every failure that a known defect explains turned inconclusive. Such a check may fail on a healthy
+// system too, so its failure does not show that it noticed a deliberate breakage.
+[[nodiscard]] Verdict without_known_failures(const Report& report);
+
+}  // namespace chamber

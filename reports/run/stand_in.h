@@ -1,0 +1,13 @@
+// What a report says of a component that a stand-in played.
+#pragma once
+
+#include <string>
+
+#include "reports/run/run_record.h"
+
+namespace chamber {
+
+// Where the stand-in came from, and why it had to be one; empty when the record does not tell.
+[[nodiscard]] std::string source_of_stand_in(const RunRecord& record, const std::string& component);
+
+}  // namespace chamber
