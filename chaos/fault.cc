@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "chaos/clock_fault.h"
-#include "chaos/disk_faults.h"
-#include "chaos/link_faults.h"
-#include "chaos/memory_fault.h"
-#include "chaos/name_fault.h"
-#include "chaos/pod_faults.h"
-#include "chaos/process_faults.h"
-#include "chaos/upgrade.h"
+#include "chaos/faults/clock_fault.h"
+#include "chaos/faults/disk_faults.h"
+#include "chaos/faults/link_faults.h"
+#include "chaos/faults/memory_fault.h"
+#include "chaos/faults/name_fault.h"
+#include "chaos/faults/pod_faults.h"
+#include "chaos/faults/process_faults.h"
+#include "chaos/faults/upgrade.h"
 
 namespace chamber {
 namespace {

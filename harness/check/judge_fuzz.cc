@@ -14,8 +14,8 @@
 #include "harness/check/testing/twins.h"
 #include "harness/history/crc32c.h"
 #include "harness/history/format.h"
-#include "harness/history/jsonl.h"
 #include "harness/history/reader.h"
+#include "harness/history/text/jsonl.h"
 
 extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, std::size_t most);
 

@@ -5,7 +5,7 @@
 
 #include <sstream>
 
-#include "harness/history/jsonl.h"
+#include "harness/history/text/jsonl.h"
 
 namespace chamber {
 namespace {

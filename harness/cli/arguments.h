@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "harness/cli/commands.h"
-#include "harness/cli/matrix_commands.h"
+#include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/results_command.h"
 
 namespace CLI {
@@ -49,7 +49,7 @@ struct Arguments {
 };
 
 // Describes every command. `arguments` takes what is parsed and must live as long as `app`. The name of an option's
-// type says what its values are, to people and to harness/cli/complete.h.
+// type says what its values are, to people and to harness/cli/completion/complete.h.
 void add_commands(CLI::App& app, Arguments& arguments);
 
 }  // namespace chamber

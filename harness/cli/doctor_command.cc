@@ -16,8 +16,8 @@
 #include "harness/cli/doctor_of_platform.h"
 #include "harness/process/isolation.h"
 #include "harness/process/start_diagnosis.h"
-#include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
+#include "harness/session/client/cell_client.h"
 #include "harness/session/machine_limits.h"
 
 namespace chamber {

@@ -6,11 +6,11 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/cli/commands.h"
-#include "harness/session/cell_client.h"
 #include "harness/session/cells.h"
-#include "harness/session/platform_fit.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/platform/platform_fit.h"
+#include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
-#include "harness/session/team_platform.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/words.h"

@@ -8,7 +8,7 @@
 
 #include "harness/base/home.h"
 #include "harness/cli/commands.h"
-#include "harness/cli/matrix_commands.h"
+#include "harness/cli/matrix/matrix_commands.h"
 
 namespace chamber {
 namespace {

@@ -17,10 +17,10 @@
 #include "harness/document/text_check.h"
 #include "harness/history/format.h"
 #include "harness/history/gzip.h"
-#include "harness/history/jepsen.h"
-#include "harness/history/jsonl.h"
 #include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
+#include "harness/history/text/jepsen.h"
+#include "harness/history/text/jsonl.h"
 
 namespace chamber {
 namespace {

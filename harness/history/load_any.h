@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "harness/base/result.h"
-#include "harness/history/imported.h"
+#include "harness/history/text/imported.h"
 
 namespace chamber {
 

@@ -11,10 +11,10 @@
 #include <sstream>
 
 #include "harness/base/fd.h"
-#include "harness/history/jsonl.h"
 #include "harness/history/reader.h"
 #include "harness/history/test_files.h"
 #include "harness/history/test_histories.h"
+#include "harness/history/text/jsonl.h"
 
 namespace chamber {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "harness/load/workload.h"
-#include "harness/net/http.h"
+#include "harness/net/http/http.h"
 
 namespace chamber::load {
 

@@ -16,7 +16,7 @@
 #include "harness/history/test_files.h"
 #include "harness/load/http_workload.h"
 #include "harness/load/test_workload.h"
-#include "harness/net/http_server.h"
+#include "harness/net/http/http_server.h"
 #include "harness/net/test_peer.h"
 
 namespace chamber::load {

@@ -10,7 +10,7 @@
 #include "harness/base/result.h"
 #include "harness/cell/stack.h"
 #include "harness/cell/substrates.h"
-#include "harness/session/team_platform.h"
+#include "harness/session/platform/team_platform.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {

@@ -15,7 +15,7 @@
 
 namespace chamber {
 
-struct TeamPlatform;  // harness/session/team_platform.h
+struct TeamPlatform;  // harness/session/platform/team_platform.h
 
 struct PlanRun {
   const CommonOptions& common;

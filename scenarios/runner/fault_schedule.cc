@@ -4,13 +4,13 @@
 #include <map>
 #include <set>
 
-#include "chaos/clock_fault.h"
-#include "chaos/disk_faults.h"
 #include "chaos/fault.h"
-#include "chaos/memory_fault.h"
-#include "chaos/name_fault.h"
+#include "chaos/faults/clock_fault.h"
+#include "chaos/faults/disk_faults.h"
+#include "chaos/faults/memory_fault.h"
+#include "chaos/faults/name_fault.h"
+#include "chaos/faults/upgrade.h"
 #include "chaos/target.h"
-#include "chaos/upgrade.h"
 #include "fixtures/identity/identity.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"

@@ -10,10 +10,10 @@
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"
-#include "harness/cli/complete.h"
+#include "harness/cli/completion/complete.h"
 #include "harness/cli/manual.h"
-#include "harness/session/cell_client.h"
-#include "harness/session/cell_host.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/host/cell_host.h"
 
 namespace {
 

@@ -1,0 +1,137 @@
+#include "chaos/faults/memory_fault.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <thread>
+#include <vector>
+
+#include "harness/base/eventually.h"
+#include "harness/base/log.h"
+
+namespace chamber {
+namespace {
+
+constexpr Duration kTaking = std::chrono::seconds(10);
+constexpr std::uint64_t kMuch = std::uint64_t{32} << 20U;  // beside what is left, at first
+constexpr std::uint64_t kMost = std::uint64_t{2} << 30U;
+
+class MemoryFault final : public Fault {
+ public:
+  MemoryFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
+
+  [[nodiscard]] std::string describe() const override {
+    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
+  }
+
+  Result<void> apply() override {
+    until_ = now() + request_.time_to_live;
+    for (const std::string& node : request_.targets) {
+      before_[node] = {running_processes(substrate_, node), substrate_.processes_in(node),
+                       CHAMBER_TRY(memories().ended(node))};
+      CHAMBER_CHECK(limit(node).context(node));
+    }
+    return {};
+  }
+
+  // A program of ours takes what is left and more, as a large query does, until the kernel has ended one of theirs; and
+  // again and again until the end.
+  Result<std::string> prove(const std::stop_token& stop) override {
+    std::string proof;
+    for (const std::string& node : request_.targets) {
+      std::uint64_t much = kMuch;
+      std::vector<std::string> gone;
+      const Wait wait{.what = "the kernel to end a process of " + node,
+                      .deadline = Deadline::in(std::min<Duration>(kTaking, request_.time_to_live)),
+                      .stop = stop,
+                      .pause_longest = std::chrono::milliseconds(50)};
+      CHAMBER_CHECK(eventually(wait, [&]() -> Result<void> {
+        CHAMBER_CHECK(take(node, request_.memory.leaves + much));
+        much = std::min(2 * much, kMost);
+        gone = gone_from(node);
+        const std::uint64_t ended = CHAMBER_TRY(memories().ended(node));
+        if (ended > before_[node].ended && !gone.empty()) return {};
+        return fail(ErrorKind::kUnavailable, "it has ended {}, and none that ran before", ended - before_[node].ended);
+      }));
+      const std::set<std::string> programs = programs_of(gone);
+      proof += fmt::format("{}the kernel ended {} processes of {} for their memory: {}", proof.empty() ? "" : "; ",
+                           gone.size(), node, fmt::join(programs, ", "));
+    }
+    taking_ = std::jthread([this](const std::stop_token& ended) { go_on(ended); });
+    return proof;
+  }
+
+  Result<void> undo() override {
+    taking_ = {};
+    for (const std::string& node : request_.targets) {
+      CHAMBER_CHECK(memories().free(node));
+      CHAMBER_CHECK(start_again(substrate_, node, before_[node].running));
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
+
+ private:
+  struct Before {
+    std::vector<std::string> running;    // of its description
+    std::vector<std::string> processes;  // all, with their ids
+    std::uint64_t ended = 0;
+  };
+
+  [[nodiscard]] Memories& memories() const { return *substrate_.memories(); }
+
+  Result<void> limit(const std::string& node) {
+    return memories().limit(node, request_.memory.leaves, request_.memory.program, until_ - now());
+  }
+
+  void go_on(const std::stop_token& stop) {
+    while (sleep_until(now() + std::chrono::milliseconds(200), stop)) {
+      for (const std::string& node : request_.targets) {
+        Result<void> taken = limit(node);
+        if (taken) taken = take(node, request_.memory.leaves + kMuch);
+        if (!taken) log::warn("{}: {}", describe(), taken.error().message());
+      }
+    }
+  }
+
+  // How it ends is of no interest: it may itself be ended.
+  Result<void> take(const std::string& node, std::uint64_t bytes) {
+    const ProcessSpec takes{
+        "probe", {"/bin/sh", "-c", fmt::format("head -c {0} /dev/zero | tail -c {0} >/dev/null", bytes)}, {}};
+    CHAMBER_TRY(substrate_.exec(node, takes, "", Deadline::in(kTaking)));
+    return {};
+  }
+
+  // Those that ran before and don't any more, each "ID PROGRAM".
+  [[nodiscard]] std::vector<std::string> gone_from(const std::string& node) {
+    const std::vector<std::string> left = substrate_.processes_in(node);
+    std::vector<std::string> gone;
+    std::ranges::copy_if(before_[node].processes, std::back_inserter(gone),
+                         [&](const std::string& one) { return std::ranges::find(left, one) == left.end(); });
+    return gone;
+  }
+
+  [[nodiscard]] static std::set<std::string> programs_of(const std::vector<std::string>& processes) {
+    std::set<std::string> programs;
+    for (const std::string& process : processes) programs.insert(process.substr(process.find(' ') + 1));
+    return programs;
+  }
+
+  FaultRequest request_;
+  Substrate& substrate_;
+  std::map<std::string, Before> before_;
+  Instant until_;
+  std::jthread taking_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Fault>> make_memory_fault(const FaultRequest& request, Substrate& substrate) {
+  if (substrate.memories() == nullptr) {
+    return fail(ErrorKind::kHarness, "the memory of the nodes of {} can't be limited", substrate.name());
+  }
+  return std::make_unique<MemoryFault>(request, substrate);
+}
+
+}  // namespace chamber

@@ -1,0 +1,51 @@
+#include "chaos/faults/memory_fault.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <signal.h>
+
+#include "chaos/fake_substrate.h"
+
+namespace chamber {
+namespace {
+
+using testing::HasSubstr;
+
+class MemoryFaultTest : public FaultTest {
+ protected:
+  std::unique_ptr<Fault> limited() {
+    auto made = make_fault(
+        {.kind = kLimitMemory, .targets = {"vault-0"}, .time_to_live = std::chrono::milliseconds(300)}, substrate_);
+    EXPECT_TRUE(made) << made.error().message();
+    return std::move(*made);
+  }
+};
+
+TEST_F(MemoryFaultTest, TellsWhomTheKernelEndedAndStartsItAgain) {
+  const auto fault = limited();
+  ASSERT_TRUE(fault->apply());
+  ASSERT_TRUE(substrate_.signal_all("vault-0", SIGKILL));
+  const auto proof = fault->prove({});
+  ASSERT_TRUE(proof) << proof.error().message();
+  EXPECT_THAT(*proof, HasSubstr("ended 1 processes of vault-0 for their memory: vault"));
+  ASSERT_TRUE(fault->undo());
+  EXPECT_FALSE(substrate_.fake_memories.left.has_value());
+  EXPECT_TRUE(substrate_.state("vault-0", "vault").running);
+}
+
+TEST_F(MemoryFaultTest, IsNotProvenWhileAllThatRanRunOn) {
+  const auto fault = limited();
+  ASSERT_TRUE(fault->apply());
+  EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("none that ran before"));
+}
+
+TEST_F(MemoryFaultTest, IsNotProvenByWhatDiedOtherwise) {
+  substrate_.fake_memories.effective = false;
+  const auto fault = limited();
+  ASSERT_TRUE(fault->apply());
+  ASSERT_TRUE(substrate_.signal_all("vault-0", SIGKILL));
+  EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("it has ended 0"));
+}
+
+}  // namespace
+}  // namespace chamber

@@ -1,0 +1,96 @@
+#include "chaos/faults/name_fault.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "harness/base/side_by_side.h"
+
+namespace chamber {
+namespace {
+
+// What a server takes for no answer: resolvers wait 5 s.
+constexpr Duration kPatience = std::chrono::seconds(2);
+
+class NameFault final : public Fault {
+ public:
+  NameFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
+
+  [[nodiscard]] std::string describe() const override {
+    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
+  }
+
+  Result<void> apply() override {
+    before_ = CHAMBER_TRY(look_up_everywhere());
+    for (const std::string& node : request_.targets) {
+      CHAMBER_CHECK(substrate_.break_names(node, request_.names, request_.time_to_live));
+    }
+    return {};
+  }
+
+  Result<std::string> prove(const std::stop_token&) override {
+    const std::vector<std::string> now_seen = CHAMBER_TRY(look_up_everywhere());
+    std::string proof;
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
+      const std::string& seen = now_seen[i];
+      if (seen == before_[i]) return fail(ErrorKind::kSystem, "in {} {} still {}", node, other_than(node), seen);
+      proof += fmt::format("{}in {} {} {}", proof.empty() ? "" : "; ", node, other_than(node), seen);
+    }
+    return proof;
+  }
+
+  Result<void> undo() override {
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.mend_names(node));
+    return {};
+  }
+
+ private:
+  // A node of the same component, where there is one: those that must find each other.
+  [[nodiscard]] std::string other_than(const std::string& node) const {
+    const auto& nodes = substrate_.nodes();
+    const auto self = std::ranges::find(nodes, node, &NodeSpec::name);
+    std::string other = node;
+    for (const NodeSpec& spec : nodes) {
+      if (spec.name == node) continue;
+      other = spec.name;
+      if (self != nodes.end() && spec.component == self->component) break;
+    }
+    return other;
+  }
+
+  // At once: each may wait for its answer.
+  Result<std::vector<std::string>> look_up_everywhere() {
+    std::vector<std::string> seen(request_.targets.size());
+    std::vector<std::function<Result<void>()>> work;
+    for (std::size_t i = 0; i < seen.size(); ++i) {
+      work.emplace_back([&, i]() -> Result<void> {
+        seen[i] = CHAMBER_TRY(look_up(request_.targets[i]));
+        return {};
+      });
+    }
+    CHAMBER_CHECK(side_by_side(work));
+    return seen;
+  }
+
+  // As the node's own programs do it.
+  Result<std::string> look_up(const std::string& node) {
+    const ProcessSpec question{"look-up", {"/usr/bin/getent", "ahostsv4", other_than(node)}, {}};
+    const auto answer = substrate_.exec(node, question, "", Deadline::in(kPatience));
+    if (!answer && answer.error().kind() == ErrorKind::kTimeout) return std::string("has no answer");
+    if (!answer) return tl::unexpected(answer.error());
+    if (answer->exit_code != 0) return std::string("is not found");
+    return "is " + answer->output.substr(0, answer->output.find_first_of(" \n"));
+  }
+
+  FaultRequest request_;
+  Substrate& substrate_;
+  std::vector<std::string> before_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Fault>> make_name_fault(const FaultRequest& request, Substrate& substrate) {
+  return std::make_unique<NameFault>(request, substrate);
+}
+
+}  // namespace chamber

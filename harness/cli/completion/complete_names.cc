@@ -1,0 +1,218 @@
+#include "harness/cli/completion/complete_names.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <functional>
+#include <map>
+#include <set>
+
+#include "fixtures/servers/catalogue.h"
+#include "harness/base/fd.h"
+#include "harness/base/home.h"
+#include "harness/cell/component.h"
+#include "harness/cell/substrates.h"
+#include "harness/check/judge.h"
+#include "harness/cli/selftest/selftest_catalogue.h"
+#include "harness/document/yaml_name.h"
+#include "harness/process/run_folder.h"
+#include "harness/session/host/cell_host.h"
+#include "scenarios/language/explain.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+namespace fs = std::filesystem;
+
+using Names = std::vector<std::string>;
+
+std::vector<fs::path> children(const fs::path& folder) {
+  std::vector<fs::path> found;
+  std::error_code error;
+  for (fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
+    found.push_back(entry->path());
+  }
+  return found;
+}
+
+// A team's own first.
+std::vector<fs::path> both(const char* folder) {
+  std::vector<fs::path> folders{home_folder() / folder};
+  if (const fs::path project = project_folder(); !project.empty()) folders.insert(folders.begin(), project / folder);
+  return folders;
+}
+
+// FAMILY/NAME of all.
+std::set<fs::path> scenario_files() {
+  std::set<fs::path> found;
+  for (const fs::path& folder : both("scenarios")) {
+    for (const fs::path& family : children(folder)) {
+      for (const fs::path& file : children(family)) {
+        if (document::is_yaml_name(file)) found.insert(family.filename() / file.stem());
+      }
+    }
+  }
+  return found;
+}
+
+// By name; once something is typed also by family and name, which would show all of them twice before.
+Names scenarios(const NamesRequest& request) {
+  std::set<std::string> names;
+  for (const fs::path& file : scenario_files()) {
+    if (file.parent_path() == "parts") continue;
+    names.insert(file.filename());
+    if (!request.begun.empty()) names.insert(file);
+  }
+  return {names.begin(), names.end()};
+}
+
+Names stacks(const NamesRequest& request) {
+  Names names = scenarios(request);
+  names.insert(names.begin(), {"production", "minimal"});
+  return names;
+}
+
+// What others are begun from: parts, too.
+Names bases(const NamesRequest&) {
+  const std::set<fs::path> files = scenario_files();
+  return {files.begin(), files.end()};
+}
+
+Names matrices(const NamesRequest&) {
+  std::set<std::string> names;
+  for (const fs::path& folder : both("matrix")) {
+    for (const fs::path& file : children(folder)) {
+      if (document::is_yaml_name(file) && file.stem() != "environments") names.insert(file.stem());
+    }
+  }
+  return {names.begin(), names.end()};
+}
+
+// Without a look at its ledger, as list_runs() has: there may be thousands of runs, and few cells.
+bool lives(const fs::path& cell) {
+  std::error_code error;
+  if (!fs::exists(cell / kControlSocket, error)) return false;
+  const Fd lock(open((cell / "lock").c_str(), O_RDONLY | O_CLOEXEC));
+  return lock.valid() && flock(lock.get(), LOCK_SH | LOCK_NB) != 0;
+}
+
+Names cells(const NamesRequest& request) {
+  std::set<std::string> names;
+  for (const fs::path& folder : children(request.runs)) {
+    if (lives(folder)) names.insert(folder.filename());
+  }
+  return {names.begin(), names.end()};
+}
+
+Names runs(const NamesRequest& request) {
+  std::set<std::string> names;
+  std::error_code error;
+  for (const fs::path& folder : children(request.runs)) {
+    if (fs::exists(folder / kLedger, error)) names.insert(folder.filename());
+  }
+  return {names.begin(), names.end()};
+}
+
+// Each has a log: vault-0.vault.log
+Names nodes(const NamesRequest& request) {
+  std::set<std::string> names;
+  for (const std::string& cell : request.cell.empty() ? cells(request) : Names{request.cell}) {
+    for (const fs::path& log : children(request.runs / cell / "logs")) {
+      const std::string name = log.filename();
+      names.insert(name.substr(0, name.find('.')));
+    }
+  }
+  return {names.begin(), names.end()};
+}
+
+Names server_names(const NamesRequest&) {
+  Names names;
+  const auto catalogue = servers::Catalogue::open();
+  if (!catalogue) return names;
+  for (const servers::Entry& entry : catalogue->entries) names.push_back(entry.name);
+  return names;
+}
+
+Names substrate_names(const NamesRequest&) {
+  Names names;
+  for (const SubstrateLimits& substrate : substrates()) names.push_back(substrate.name);
+  return names;
+}
+
+Names models(const NamesRequest&) {
+  Names names;
+  for (const JudgeModel& model : judge_models()) names.emplace_back(model.name);
+  return names;
+}
+
+Names words(std::initializer_list<std::string_view> kinds) {
+  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  std::set<std::string> names;
+  for (const std::string_view kind : kinds) {
+    const auto found = language::words_of(vocabulary, kind);
+    if (!found) continue;
+    for (const language::Word& word : *found) names.insert(word.name);
+  }
+  return {names.begin(), names.end()};
+}
+
+Names broken_systems(const NamesRequest&) {
+  Names names;
+  const auto systems = read_broken_systems(broken_folder() / "selftest.yaml");
+  if (!systems) return names;
+  for (const BrokenSystem& system : *systems) names.push_back(system.name);
+  return names;
+}
+
+using Lister = std::function<Names(const NamesRequest&)>;
+
+Lister always(Names names) {
+  return [names = std::move(names)](const NamesRequest&) { return names; };
+}
+
+const std::map<std::string_view, Lister>& listers() {
+  static const std::map<std::string_view, Lister> kListers{
+      {"SCENARIO", scenarios},
+      {"PATTERN", scenarios},
+      {"STACK", stacks},
+      {"BASE", bases},
+      {"MATRIX", matrices},
+      {"CELL", cells},
+      {"RUN", runs},
+      {"NODE", nodes},
+      {"SERVER", server_names},
+      {"SUBSTRATE", substrate_names},
+      {"MODEL", models},
+      {"SYSTEM", broken_systems},
+      {"WORKLOAD", [](const NamesRequest&) { return words({"workloads"}); }},
+      {"WORD",
+       [](const NamesRequest&) {
+         return words({"workloads", "faults", "checks", "components", "targets", "budgets"});
+       }},
+      {"PHASE", always({std::string(kPhaseBootstrap), std::string(kPhaseVaultInit), std::string(kPhaseSecrets),
+                        std::string(kPhaseApplications)})},
+      {"PROFILE", always({"calm", "rough"})},
+      {"LEVEL",
+       always({"read-uncommitted", "read-committed", "repeatable-read", "serializable", "strict-serializable"})},
+      {"FORMAT", always({"jsonl", "edn", "binary"})},
+      {"LAYOUT", always({"table", "json", "github", "gitlab"})},
+      {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets"})},
+      {"SCHEMA",
+       always({"scenario", "part", "matrix", "environments", "gate", "result", "matrix-result", "gate-result"})},
+      {"CI", always({"github", "gitlab"})},
+  };
+  return kListers;
+}
+
+}  // namespace
+
+std::vector<std::string> names_of_type(const NamesRequest& request) {
+  const auto lister = listers().find(request.type);
+  if (lister == listers().end()) return {};
+  Names names = lister->second(request);
+  std::erase_if(names, [&](const std::string& name) { return !name.starts_with(request.begun); });
+  return names;
+}
+
+}  // namespace chamber

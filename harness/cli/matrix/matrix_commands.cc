@@ -1,0 +1,286 @@
+#include "harness/cli/matrix/matrix_commands.h"
+
+#include <unistd.h>
+
+#include <charconv>
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "fixtures/servers/surroundings.h"
+#include "harness/base/home.h"
+#include "harness/base/whole_file.h"
+#include "harness/cli/matrix/matrix_needs.h"
+#include "harness/cli/matrix/matrix_view.h"
+#include "harness/cli/results_command.h"
+#include "harness/document/parse.h"
+#include "harness/process/run_folder.h"
+#include "harness/session/cells.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/typed.h"
+#include "harness/session/wire_format.h"
+#include "matrix/merge.h"
+#include "matrix/pages.h"
+#include "matrix/plan/plan.h"
+#include "matrix/plan/print.h"
+#include "matrix/plan/scenario_digest.h"
+#include "matrix/run/run.h"
+#include "reports/format/escape.h"
+#include "reports/matrix/matrix_report.h"
+#include "scenarios/language/project.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr const char* kPlanFile = "plan.json";
+constexpr double kShardSeconds = 600;  // what a job of a CI system is given when nobody says how many there are to be
+constexpr int kMostShards = 256;       // of one job in a GitHub workflow
+constexpr document::Limits kPlanLimits = {.bytes = 256 << 20};
+
+// A name stands for matrix/<name>.yaml, the team's own first.
+Result<fs::path> matrix_file(const std::string& name) {
+  fs::path path(name);
+  if (path.extension() == ".yaml" || path.extension() == ".json") return path;
+  return language::own_or_ours("matrix" / fs::path(name + ".yaml"), "matrix" / fs::path(name + ".yaml"));
+}
+
+Result<matrix::Environments> environments_in(const fs::path& folder) {
+  const fs::path file = folder / "matrix/environments.yaml";
+  return matrix::read_environments(CHAMBER_TRY(document::read_text(file)), file.string());
+}
+
+Result<matrix::Environments> all_environments() {
+  matrix::Environments environments = CHAMBER_TRY(environments_in(home_folder()));
+  const fs::path project = CHAMBER_TRY(language::own_project());
+  std::error_code error;
+  if (!project.empty() && fs::exists(project / "matrix/environments.yaml", error)) {
+    put_over(environments, CHAMBER_TRY(environments_in(project)));
+  }
+  return environments;
+}
+
+Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
+  const fs::path file = CHAMBER_TRY(matrix_file(options.matrix));
+  const std::string text = CHAMBER_TRY(document::read_text(file, kPlanLimits));
+  if (file.extension() == ".json") return matrix::plan_from_json(text, file.string());
+  const matrix::Environments environments = CHAMBER_TRY(all_environments());
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const auto read = CHAMBER_TRY(matrix::read_matrix(text, file.string()));
+  return matrix::make_plan(read, {environments, catalogue, vocabulary});
+}
+
+Result<matrix::Plan> plan_of(const MatrixOptions& options) {
+  matrix::Plan plan = CHAMBER_TRY(whole_plan_of(options));
+  if (options.retries) plan.retries = *options.retries;
+  std::map<std::string, std::vector<std::string>> only;
+  for (const std::string& text : options.only) {
+    const std::size_t equals = text.find('=');
+    if (equals == std::string::npos) {
+      only["scenario"].push_back(text);
+    } else {
+      only[text.substr(0, equals)].push_back(text.substr(equals + 1));
+    }
+  }
+  CHAMBER_CHECK(matrix::keep_only(plan, only));
+  matrix::repeat(plan, options.times);
+  return plan;
+}
+
+Result<int> number_of(std::string_view text, int least, const std::string& what) {
+  int number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error == std::errc() && end == text.data() + text.size() && number >= least) return number;
+  return fail(ErrorKind::kInput, "{} is '{}'; right would be a number from {}", what, text, least);
+}
+
+struct ShardOf {
+  int shard;
+  int of;
+};
+Result<ShardOf> shard_of(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return fail(ErrorKind::kInput, "--shard is '{}'; right would be 2/5", text);
+  const ShardOf shard{CHAMBER_TRY(number_of(text.substr(0, slash), 1, "--shard")),
+                      CHAMBER_TRY(number_of(text.substr(slash + 1), 1, "--shard"))};
+  if (shard.shard > shard.of) return fail(ErrorKind::kInput, "--shard is {}; there are only {}", text, shard.of);
+  return shard;
+}
+
+// Exit code 4, as a run of the matrix would have, when a case cannot run.
+Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  ForeseenPlatforms foreseen;
+  json not_run = json::array();
+  std::string text;
+  for (const matrix::Case& test : made.cases) {
+    const auto why = test.cannot ? test.cannot : why_not_here(test, catalogue, common, foreseen);
+    if (!why) continue;
+    not_run.push_back({{"id", test.id}, {"why", *why}});
+    text += fmt::format("{}: {}\n", test.id, escape_terminal(*why));
+  }
+  text += fmt::format("{}: {} of {} cases can run on this machine\n", made.matrix, made.cases.size() - not_run.size(),
+                      made.cases.size());
+  if (common.json) {
+    const json all = {{"matrix", made.matrix}, {"cases", made.cases.size()}, {"not_run", not_run}};
+    text = all.dump(2, ' ', false, json::error_handler_t::replace) + "\n";
+  }
+  std::fputs(text.c_str(), stdout);
+  return not_run.empty() && !made.cases.empty() ? 0 : 4;
+}
+
+Result<int> plan(const MatrixOptions& options) {
+  const matrix::Plan made = CHAMBER_TRY(plan_of(options));
+  if (options.check) return check_plan(made, options.common);
+  const int shards = options.shards > 0 ? options.shards : matrix::shards_for(made, kShardSeconds, kMostShards);
+  std::string text;
+  if (options.format == "json" || options.common.json) {
+    text = matrix::to_json(made).dump(2) + "\n";
+  } else if (options.format == "github") {
+    text = matrix::plan_for_github(made, shards);
+  } else if (options.format == "gitlab") {
+    text = matrix::plan_for_gitlab(made, shards);
+  } else if (options.format == "table") {
+    text = matrix::plan_table(made);
+  } else {
+    return fail(ErrorKind::kInput, "there is no format '{}'; right would be table, json, github or gitlab",
+                options.format);
+  }
+  std::fputs(text.c_str(), stdout);
+  return 0;
+}
+
+std::vector<std::string> runner_of(const MatrixOptions& options) {
+  if (!options.runner.empty()) return {fs::absolute(options.runner).string()};
+  return program_with(options.common, {"run"});
+}
+
+Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const CommonOptions& common) {
+  matrix::look_for_pages(result, folder);
+  CHAMBER_CHECK(write_matrix_reports(result, folder));
+  if (common.json) {
+    std::fputs(render_matrix_json(result).c_str(), stdout);
+    return {};
+  }
+  for (const CauseGroup& group : group_by_cause(result)) {
+    std::fputs(fmt::format("{:13} {} × {}\n", to_string(group.status), group.cases.size(), group.why).c_str(), stdout);
+  }
+  for (const std::vector<std::string>& notes : {case_notices(result.cases), result.notes}) {
+    for (const std::string& note : notes) std::fputs(fmt::format("! {}\n", escape_terminal(note)).c_str(), stdout);
+  }
+  std::fputs(fmt::format("{}: {}\nreport: {}\n", result.matrix, cases_text(result), (folder / kMatrixHtmlFile).string())
+                 .c_str(),
+             stdout);
+  return {};
+}
+
+Result<matrix::Plan> saved_plan(const fs::path& folder) {
+  const fs::path file = folder / kPlanFile;
+  return matrix::plan_from_json(CHAMBER_TRY(document::read_text(file, kPlanLimits)), file.string());
+}
+
+// What was done before counts only for the same cases with the same scenarios. The folder of a matrix whose runner was
+// killed has no plan; its journal knows the plan's digest.
+Result<void> require_same_plan(const fs::path& folder, const matrix::Plan& now) {
+  if (!fs::exists(folder / kPlanFile)) return {};
+  const matrix::Plan before = CHAMBER_TRY(saved_plan(folder));
+  if (before.digest() == now.digest()) return {};
+  return fail(
+      ErrorKind::kInput,
+      "{0} was begun with another plan: {1}; name another folder with --out, or go on with the plan that it has: "
+      "chamber matrix run {0}/{2} --resume --out {0}",
+      folder.string(), matrix::difference(before, now), kPlanFile);
+}
+
+Result<int> run(const MatrixOptions& options) {
+  const matrix::Plan made = CHAMBER_TRY(plan_of(options));
+  const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
+  if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
+  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const matrix::ScenarioDigests digests(catalogue, vocabulary);
+  const fs::path costs_file = options.costs.empty() ? options.common.runs / "costs.json" : options.costs;
+  matrix::Costs costs = matrix::Costs::load(costs_file);
+  matrix::RunOptions running{.folder = out,
+                             .shard = shard.shard,
+                             .of = shard.of,
+                             .resume = options.resume,
+                             .stop_at_first_failure = options.fail_fast,
+                             .runner = runner_of(options),
+                             .host = program_with(options.common, {"up", "--attached"}),
+                             .environment = servers::Surroundings::of_process().environment,
+                             .machine = matrix::this_machine(),
+                             .costs = costs,
+                             .cannot = {}};
+  running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
+  if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  ForeseenPlatforms foreseen;
+  if (options.runner.empty()) {
+    // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
+    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, foreseen); };
+  }
+  running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
+  running.interrupted = [] { return interrupted(); };
+  MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+  matrix::MatrixResult result = CHAMBER_TRY(matrix::run(made, running, view));
+  CHAMBER_CHECK(write_whole(out / kPlanFile, matrix::to_json(made).dump(1)));
+  CHAMBER_CHECK(costs.save(costs_file));
+  CHAMBER_CHECK(report(result, out, options.common));
+  keep_results(options.common, out);
+  if (result.interrupted)
+    std::fputs(fmt::format("interrupted; --out {} --resume goes on\n", out.string()).c_str(), stderr);
+  return result.exit_code();
+}
+
+Result<int> merge(const MatrixOptions& options) {
+  if (options.in.empty()) return fail(ErrorKind::kInput, "say which folders of shards to merge");
+  const fs::path out = fs::absolute(options.out.empty() ? "merged" : options.out);
+  // The plan comes with the shards, so that what they ran is what is asked for.
+  const matrix::Plan plan = CHAMBER_TRY(saved_plan(options.in.front()));
+  std::vector<matrix::ShardResult> shards;
+  for (const fs::path& folder : options.in) {
+    const matrix::Plan own = fs::exists(folder / kPlanFile) ? CHAMBER_TRY(saved_plan(folder)) : plan;
+    if (own.digest() != plan.digest()) {
+      return fail(ErrorKind::kInput, "{} and {} are no shards of one plan: {}", options.in.front().string(),
+                  folder.string(), matrix::difference(plan, own));
+    }
+    const fs::path file = folder / kMatrixResultFile;
+    shards.push_back(
+        {file.string(), fs::relative(fs::absolute(folder), out).string(), CHAMBER_TRY(read_matrix_result(file))});
+  }
+  matrix::MatrixResult merged = CHAMBER_TRY(matrix::merge(plan, std::move(shards)));
+  std::error_code problem;
+  fs::create_directories(out, problem);
+  if (problem) return fail(ErrorKind::kHarness, "making {}: {}", out.string(), problem.message());
+  CHAMBER_CHECK(report(merged, out, options.common));
+  return merged.exit_code();
+}
+
+}  // namespace
+
+Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name) {
+  MatrixOptions options;
+  options.matrix = name;
+  const matrix::Plan made = CHAMBER_TRY(whole_plan_of(options));
+  return extra_servers(made, CHAMBER_TRY(language::Catalogue::open()));
+}
+
+int matrix_plan_command(const MatrixOptions& options) {
+  return finish(plan(options));
+}
+
+int matrix_run_command(const MatrixOptions& options) {
+  return finish(run(options));
+}
+
+int matrix_merge_command(const MatrixOptions& options) {
+  return finish(merge(options));
+}
+
+}  // namespace chamber

@@ -1,0 +1,116 @@
+// `chamber gate`: reads what it is given and holds it to the rules.
+#include <cstdio>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "harness/base/whole_file.h"
+#include "harness/cli/matrix/matrix_commands.h"
+#include "harness/cli/results_command.h"
+#include "harness/document/parse.h"
+#include "harness/session/wire_format.h"
+#include "matrix/run/outcome.h"
+#include "reports/gate/gate.h"
+#include "reports/matrix/matrix_report.h"
+#include "scenarios/language/project.h"
+
+namespace chamber {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr const char* kRunFormat = "chamber-result/1";
+
+Result<json> read_json(const fs::path& path) {
+  std::ifstream file(path);
+  if (!file) return fail(ErrorKind::kInput, "{} can't be read", path.string());
+  json value = json::parse(file, nullptr, false);
+  if (value.is_discarded()) return fail(ErrorKind::kInput, "{} is no JSON", path.string());
+  return value;
+}
+
+// A run counts as a case that is not required.
+Result<GivenResult> single_run(const json& value, const std::string& name) {
+  matrix::Attempt attempt = CHAMBER_TRY(matrix::attempt_from_result(value, name));
+  const json& scenario = value.at("run").at("scenario");
+  matrix::CaseResult test{.id = value.at("run").value("run", "run"),
+                          .values = {scenario.value("family", "") + "/" + scenario.value("name", "")}};
+  test.attempts.push_back(std::move(attempt));
+  test.status = matrix::status_of(test.attempts);
+  matrix::MatrixResult result{.matrix = test.id, .about = "", .digest = ""};
+  result.cases.push_back(std::move(test));
+  return GivenResult{name, std::move(result), true};
+}
+
+Result<GivenResult> given_at(const fs::path& path) {
+  const fs::path file = fs::is_directory(path) ? path / kMatrixResultFile : path;
+  const json value = CHAMBER_TRY(read_json(file));
+  if (value.is_object() && value.value("format", json()) == kRunFormat) return single_run(value, file.string());
+  return GivenResult{file.string(), CHAMBER_TRY(matrix::matrix_result_from_json(value, file.string()))};
+}
+
+Result<Day> today_of(const GateOptions& options) {
+  const std::string text = options.today.empty() ? wall_time_utc().substr(0, 10) : options.today;
+  if (const std::optional<Day> day = day_from(text)) return *day;
+  return fail(ErrorKind::kInput, "--today is '{}'; right would be a day such as 2026-12-31", text);
+}
+
+// The release that is named, else the only one under which the runs are stored; empty when there is neither.
+Result<std::string> release_to_judge(const results::Store& store, const Evidence& evidence,
+                                     const CommonOptions& common) {
+  if (std::string named = release_of(common); !named.empty()) return named;
+  const std::set<std::string> stored = CHAMBER_TRY(store.releases_of(evidence.cases));
+  return stored.size() == 1 ? *stored.begin() : std::string();
+}
+
+// Takes the baseline from the results store, and records the verdict there for later releases. A verdict that cannot
+// be recorded is still the verdict.
+Result<GateResult> judge_with_store(const Gate& gate, Evidence& evidence, Day today, const CommonOptions& common) {
+  results::Store store = CHAMBER_TRY(results::Store::open(results_place(common)));
+  const std::string release = CHAMBER_TRY(release_to_judge(store, evidence, common));
+  evidence.earlier = CHAMBER_TRY(store.baseline(*gate.name, release, evidence.cases));
+  GateResult verdict = judge(gate, evidence, today);
+  if (release.empty()) {
+    verdict.notes.emplace_back("This verdict is not stored, so it cannot make a baseline; use --release to store it.");
+  } else if (const Result<void> recorded = store.record_verdict(release, verdict); !recorded) {
+    verdict.notes.push_back(
+        fmt::format("The verdict on {} could not be stored: {}", release, recorded.error().message()));
+  }
+  return verdict;
+}
+
+Result<int> judge_gate(const GateOptions& options) {
+  const Day today = CHAMBER_TRY(today_of(options));
+  const fs::path file =
+      options.rules.empty() ? CHAMBER_TRY(language::own_or_ours("gate.yaml", "ci/gate.yaml")) : options.rules;
+  const Gate gate = CHAMBER_TRY(read_gate(CHAMBER_TRY(document::read_text(file)), file.string()));
+  std::vector<GivenResult> given;
+  for (const fs::path& path : options.results) given.push_back(CHAMBER_TRY(given_at(path)));
+  Evidence evidence = CHAMBER_TRY(evidence_of(given));
+  const GateResult verdict = results_place(options.common).empty()
+                                 ? judge(gate, evidence, today)
+                                 : CHAMBER_TRY(judge_with_store(gate, evidence, today, options.common));
+  if (!options.out.empty()) {
+    std::error_code problem;
+    fs::create_directories(options.out, problem);
+    if (problem) return fail(ErrorKind::kHarness, "making {}: {}", options.out.string(), problem.message());
+    CHAMBER_CHECK(write_whole(options.out / "gate.json", render_gate_json(verdict)));
+    CHAMBER_CHECK(write_whole(options.out / "gate.md", render_gate_markdown(verdict)));
+  }
+  std::fputs(options.common.json ? render_gate_json(verdict).c_str() : render_gate_text(verdict).c_str(), stdout);
+  return verdict.pass ? 0 : 1;
+}
+
+}  // namespace
+
+Result<matrix::MatrixResult> read_matrix_result(const fs::path& file) {
+  return matrix::matrix_result_from_json(CHAMBER_TRY(read_json(file)), file.string());
+}
+
+int gate_command(const GateOptions& options) {
+  const Result<int> code = judge_gate(options);
+  return code ? *code : report_error(code.error());
+}
+
+}  // namespace chamber

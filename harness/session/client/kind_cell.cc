@@ -1,0 +1,242 @@
+// A cell on the substrate `kind`, from outside: the keeper that makes and removes its cluster, and the harness in it.
+#include <fcntl.h>
+
+#include <thread>
+
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/cluster_keeper.h"
+#include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/servers/surroundings.h"
+#include "harness/base/eventually.h"
+#include "harness/base/home.h"
+#include "harness/base/log.h"
+#include "harness/document/json_value.h"
+#include "harness/session/cells.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/host/cell_host.h"
+#include "harness/session/platform/foreseen_platform.h"
+#include "harness/session/platform/platform_fit.h"
+#include "harness/session/platform/team_platform.h"
+#include "harness/session/wire_format.h"
+
+namespace chamber {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr Duration kKeeperDetaches = std::chrono::seconds(60);
+constexpr Duration kHarnessAnswers = std::chrono::seconds(20);
+constexpr Duration kKeeperEvery = std::chrono::milliseconds(100);
+constexpr Duration kTheirPods = std::chrono::minutes(5);  // with images that are pulled meanwhile
+
+json stage(const std::string& name, const char* state, Duration took) {
+  return {
+      {"event", "task"}, {"name", "kind: " + name}, {"phase", "cluster"}, {"state", state}, {"took_s", seconds(took)}};
+}
+
+// Reports stages that follow each other.
+class ClusterStages {
+ public:
+  explicit ClusterStages(const CellEvent& on_event) : on_event_(on_event) {}
+
+  // Ends the current stage; an empty name starts no other.
+  void go_on_to(const std::string& next) {
+    if (!doing_.empty()) on_event_(stage(doing_, "done", now() - since_));
+    doing_ = next;
+    since_ = now();
+    if (!next.empty()) on_event_(stage(next, "started", Duration{}));
+  }
+
+ private:
+  const CellEvent& on_event_;
+  std::string doing_;
+  Instant since_ = now();
+};
+
+Result<kind::ImageCatalogue> images_for(const Stack& stack, const servers::Surroundings& surroundings,
+                                        const CellEvent& on_event) {
+  std::stop_source cancel;
+  const std::jthread watch([&cancel](const std::stop_token& done) {
+    while (!interrupted() && sleep_until(now() + kKeeperEvery, done)) continue;
+    cancel.request_stop();
+  });
+  ClusterStages stages(on_event);
+  auto images = kind::supply_images(
+      stack, surroundings, [&](const std::string& doing) { stages.go_on_to(doing); }, cancel.get_token());
+  if (images) stages.go_on_to("");
+  // A failed download is this machine's problem, not an answer of the system under test.
+  if (!images && images.error().kind() == ErrorKind::kUnavailable) {
+    return fail(ErrorKind::kHarness, "{}", images.error().message());
+  }
+  return images;
+}
+
+class KindCell final : public OwnedCell {
+ public:
+  KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images, Duration stop_timeout)
+      : folder_(std::move(folder)),
+        keeper_(std::move(keeper)),
+        process_(std::move(process)),
+        images_(std::move(images)),
+        stop_timeout_(stop_timeout) {}
+  ~KindCell() override {
+    if (!open_) return;
+    if (const auto closed = end(); !closed) log::error("{}", closed.error().message());
+  }
+  KindCell(const KindCell&) = delete;
+  KindCell& operator=(const KindCell&) = delete;
+
+  Result<void> create(int kubernetes_nodes, bool for_others, const CellEvent& on_event) {
+    nodes_ = kubernetes_nodes;
+    ports_ = CHAMBER_TRY(
+                 keep({{"do", "create"}, {"images", images_.to_json()}, {"nodes", nodes_}, {"for_others", for_others}},
+                      on_event))
+                 .at("ports");
+    return connect();
+  }
+
+  // Puts the team's platform there, and waits until it runs.
+  Result<void> install(const kubernetes::PlatformFile& platform, const CellEvent& on_event) {
+    const fs::path kubeconfig = folder_.path() / kind::kKubeconfig;
+    json request = CHAMBER_TRY(install_message(platform, kubeconfig, images_.kubectl.parent_path()));
+    for (std::size_t i = 0; i < platform.sources.size(); ++i) {
+      request["steps"][i]["images"] =
+          foreseen_images(*platform.sources[i], platform, images_, servers::Surroundings::of_process());
+    }
+    std::string not_loaded = CHAMBER_TRY(keep(request, on_event)).value("images_not_loaded", "");
+    const Instant since = now();
+    on_event(stage("their pods", "started", Duration{}));
+    // An operator makes its pods only now, of images that no source need have named.
+    const auto bring_images = [&]() -> Result<void> {
+      not_loaded = CHAMBER_TRY(keep({{"do", "images"}}, on_event)).value("images_not_loaded", "");
+      return {};
+    };
+    auto found = find_platform(platform, kubeconfig, Deadline::in(kTheirPods), bring_images);
+    if (!found) return fail(found.error().kind(), "{}{}", found.error().message(), not_loaded);
+    platform_ = *std::move(found);
+    on_event(stage("their pods", "done", now() - since));
+    return {};
+  }
+
+  Result<json> open(const Stack& asked, const std::map<std::string, fs::path>&) override {
+    Stack stack = asked;
+    stack.kubernetes_nodes = nodes_;
+    json request{{"do", "open"},
+                 {"cell", folder_.id()},
+                 {"stack", to_json(stack)},
+                 {"images", images_.to_json()},
+                 {"ports", ports_}};
+    if (platform_) {
+      request["found"] = document::write_json(document::many(found_shape()), platform_->components);
+      CHAMBER_CHECK(remember(as_in_cell(*platform_, stack), folder_.path()));
+    }
+    return connection_->command(request, {}, {folder_.lock_fd()});
+  }
+  [[nodiscard]] const TeamPlatform* platform() const override { return platform_ ? &*platform_ : nullptr; }
+  CellConnection& connection() override { return *connection_; }
+  RunFolder& folder() override { return folder_; }
+
+  Result<void> detach() override {
+    CHAMBER_TRY(connection_->command({{"do", "detach"}}));
+    CHAMBER_CHECK(keeper_.send({{"do", "detach"}}));
+    CHAMBER_TRY(process_.wait(Deadline::in(kKeeperDetaches)));
+    open_ = false;
+    return {};
+  }
+  Result<void> close() override { return end(); }
+
+ private:
+  // Has the cluster's keeper do it, and tells what it is at.
+  Result<json> keep(const json& request, const CellEvent& on_event) {
+    CHAMBER_CHECK(keeper_.send(request));
+    ClusterStages stages(on_event);
+    while (true) {
+      if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the cluster was being made");
+      auto message = keeper_.receive(Deadline::in(kKeeperEvery));
+      if (!message) {
+        if (message.error().kind() == ErrorKind::kTimeout) continue;
+        return fail(ErrorKind::kHarness, "the keeper of the cluster ended; {} says why",
+                    (folder_.path() / "cluster-keeper.log").string());
+      }
+      const json& body = message->body;
+      if (body.contains("error")) return tl::unexpected(error_from_json(body["error"]));
+      if (body.contains("progress")) stages.go_on_to(body["progress"]);
+      if (!body.contains("done")) continue;
+      stages.go_on_to("");
+      return body;
+    }
+  }
+
+  // It has nothing to say before it listens, so its first words are looked for where it can't hide them.
+  Result<void> connect() {
+    const auto connected =
+        eventually({.what = "the harness in the cluster to answer", .deadline = Deadline::in(kHarnessAnswers)},
+                   [&]() -> Result<void> {
+                     auto channel = Channel::connect(folder_.path() / kControlSocket);
+                     if (!channel) {
+                       return fail(ErrorKind::kUnavailable, "{}", channel.error().message());
+                     }
+                     connection_.emplace(std::move(*channel));
+                     return {};
+                   });
+    if (connected) return {};
+    return fail(ErrorKind::kHarness, "{}; see {}", connected.error().message(),
+                (folder_.path() / "harness.err").string());
+  }
+
+  Result<void> end() {
+    open_ = false;
+    connection_.reset();
+    keeper_.shut_down();  // it now does what it would do if we died
+    const auto ended = process_.wait(Deadline::in(stop_timeout_));
+    if (!ended)
+      return tl::unexpected(
+          ended.error().context(fmt::format("removing the cluster within {} (timeouts.stop)", human(stop_timeout_))));
+    if (ended->success()) return {};
+    return fail(ErrorKind::kHarness, "removing the cluster failed; {} says why",
+                (folder_.path() / "cluster-keeper.log").string());
+  }
+
+  RunFolder folder_;
+  Channel keeper_;
+  Process process_;
+  kind::ImageCatalogue images_;
+  Duration stop_timeout_;
+  int nodes_ = 1;  // Kubernetes nodes that carry pods
+  json ports_;
+  std::optional<TeamPlatform> platform_;
+  std::optional<CellConnection> connection_;
+  bool open_ = true;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, const Stack& stack,
+                                                   const std::optional<kubernetes::PlatformFile>& platform,
+                                                   const CellEvent& on_event) {
+  const servers::Surroundings surroundings = servers::Surroundings::of_process();
+  const auto images = CHAMBER_TRY(images_for(stack, surroundings, on_event));
+  on_event({{"event", "progress"},
+            {"what", "cluster"},
+            {"text", fmt::format("Kubernetes {} from {}", images.kubernetes, images.node_image)}});
+  if (platform) CHAMBER_TRY(install_message(*platform, "", images.kubectl.parent_path()));  // its tools are here
+  RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
+  CHAMBER_CHECK(folder.will_make(kControlSocket));
+  auto [ours, theirs] = CHAMBER_TRY(Channel::pair());
+  const kind::ClusterKeeperOptions keeper{folder.path(), folder.lock_fd(), theirs.fd()};
+  SpawnOptions spawn;
+  spawn.arguments = to_arguments(keeper);
+  spawn.arguments.insert(spawn.arguments.begin(), program_file().string());
+  for (const auto& [name, value] : surroundings.environment) spawn.environment[name] = value;
+  spawn.inherited = {keeper.lock_fd, keeper.channel_fd};
+  Process process = CHAMBER_TRY(Process::spawn(spawn).context("starting the keeper of the cluster"));
+  auto cell =
+      std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
+  CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
+                             platform.has_value(), on_event));
+  if (platform) CHAMBER_CHECK(cell->install(*platform, on_event));
+  return cell;
+}
+
+}  // namespace chamber

@@ -1,0 +1,22 @@
+// What a plan tests of a team's platform, and whether it can be run there.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "harness/session/platform/team_platform.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber {
+
+// For runs in a cell that has this stack: where it has ours beside theirs, no plan gets at theirs.
+[[nodiscard]] TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack);
+// Those of its components that the plan tests in place of ours.
+[[nodiscard]] std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan);
+// Why the plan can't be run on it as it is written; empty when it can, or that is not known yet.
+[[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
+// Removes the loads and checks of built-in components that the platform file does not ask to test, so that the verdict
+// is about the platform alone. Returns a note for the report on each such component.
+[[nodiscard]] std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan);
+
+}  // namespace chamber

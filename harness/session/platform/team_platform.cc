@@ -1,0 +1,164 @@
+#include "harness/session/platform/team_platform.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "fixtures/kubernetes/api/kube_client.h"
+#include "fixtures/kubernetes/discovery/charts.h"
+#include "fixtures/kubernetes/discovery/operators.h"
+#include "fixtures/kubernetes/discovery/remarks.h"
+#include "fixtures/postgres/budget.h"
+#include "fixtures/servers/surroundings.h"
+#include "fixtures/vault/budget.h"
+#include "fixtures/vault/provision/config.h"
+#include "harness/base/eventually.h"
+#include "harness/base/whole_file.h"
+#include "harness/document/json_value.h"
+#include "harness/document/parse.h"
+#include "harness/net/auth/jwt.h"
+#include "harness/session/client/cell_client.h"
+
+namespace chamber {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr Duration kRolloutEvery = std::chrono::seconds(1);
+
+void compare_with_ours(FoundComponent& found) {
+  if (found.component == "vault") {
+    const int multiplier = performance_multiplier_of(found.configuration).value_or(1);
+    if (multiplier <= 1) return;
+    found.slower = seconds(election_budget(RaftTiming::of(multiplier))) / seconds(election_budget(RaftTiming::of(1)));
+    found.why_slower =
+        fmt::format("performance_multiplier is {} in the configuration of {}", multiplier, found.service);
+  }
+  if (found.component != "postgres") return;
+  const auto budget = [](const PatroniTimes& times) {
+    return patroni_budgets(times, {}).at("patroni.failover_budget").value;
+  };
+  double theirs = found.failover_s;
+  std::string why = fmt::format("the platform file allows {} s for a failover", theirs);
+  if (found.has_patroni) {
+    const json configuration = json::parse(found.configuration, nullptr, false);
+    const auto times = PatroniTimes::of(configuration.is_object() ? configuration : json::object(), "");
+    if (!times) return;
+    theirs = budget(*times);
+    why = fmt::format("ttl is {} s and loop_wait {} s in the configuration of {}", times->ttl.count(),
+                      times->loop_wait.count(), found.service);
+  }
+  const PostgresSettings ours;
+  found.slower =
+      std::max(1.0, theirs / budget({ours.ttl, ours.loop_wait, ours.retry_timeout, ours.primary_start_timeout}));
+  if (found.slower > 1) found.why_slower = why;
+}
+
+// What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
+Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
+  const Deadline deadline = Deadline::in(kind::kApiCall);
+  const std::string space = "/api/v1/namespaces/" + found.pods.front().name_space;
+  for (FoundPod& pod : found.pods) {
+    if (!pod.label.first.empty()) continue;
+    pod.label = {kGivenLabel, pod.name};
+    const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
+    CHAMBER_TRY(api.call(kind::merge_patch(space + "/pods/" + pod.name, patch), deadline));
+  }
+  if (found.tls.secret.empty() || !found.tls.authority.empty()) return {};
+  const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
+  found.tls.authority = CHAMBER_TRY(base64_decode(secret.at("data").value(found.tls.key, "")));
+  return {};
+}
+
+// What still lacks of what was recognised.
+std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
+  std::vector<std::string> all = kubernetes::unfinished(inventory);
+  for (const FoundComponent& component : components) {
+    all.insert(all.end(), component.missing.begin(), component.missing.end());
+  }
+  if (!components.empty() || !all.empty()) return fmt::format("{}", fmt::join(all, "; "));
+  return fmt::format(
+      "nothing in the cluster is known; known are {}; for others write a line such as `vault: {{pods: app=secrets}}`",
+      fmt::join(kubernetes::known_charts(), ", "));
+}
+
+const document::Shape<TeamPlatform>& team_shape() {
+  using T = TeamPlatform;
+  static const document::Shape<T> shape =
+      document::Object<T>("a platform that others made")
+          .required("file", &T::file, document::any_text(), "")
+          .required("components", &T::components, document::many(found_shape()), "")
+          .required("remarks", &T::remarks, document::many(clue_shape()), "")
+          .optional("kubernetes_nodes", &T::kubernetes_nodes, document::count<std::int64_t>(), "")
+          .optional("built_in", &T::built_in, document::texts(), "");
+  return shape;
+}
+
+}  // namespace
+
+Result<void> remember(const TeamPlatform& platform, const fs::path& cell) {
+  return write_whole(cell / kPlatformFile, document::write_json(team_shape(), platform).dump(2));
+}
+
+Result<std::optional<TeamPlatform>> platform_in(const fs::path& cell) {
+  std::error_code error;
+  if (!fs::exists(cell / kPlatformFile, error)) return std::nullopt;
+  const std::string text = CHAMBER_TRY(document::read_text(cell / kPlatformFile));
+  return CHAMBER_TRY(document::read_json(team_shape(), json::parse(text, nullptr, false)));
+}
+
+Result<json> install_message(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
+                             const fs::path& tools) {
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.environment["PATH"] += ":" + tools.string();
+  json steps = json::array();
+  for (const auto& source : platform.sources) {
+    const kubernetes::Command command = command_of(*source, platform, kubeconfig);
+    const std::string& tool = command.arguments.front();
+    const auto program = surroundings.find_program(tool);
+    if (!program) {
+      return fail(ErrorKind::kInput, "{}: {} needs the program {}, which is not on PATH", source.source.text(),
+                  source->describe(), tool);
+    }
+    std::vector<std::string> arguments = command.arguments;
+    arguments.front() = program->string();
+    steps.push_back({{"about", source->describe()},
+                     {"arguments", arguments},
+                     {"folder", command.folder.string()},
+                     {"namespace", command.name_space},
+                     {"is_command", source->kind == kubernetes::Source::Kind::kRun}});
+  }
+  return json{{"do", "install"}, {"steps", steps}, {"path", surroundings.environment["PATH"]}};
+}
+
+Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
+                                   Deadline deadline, const std::function<Result<void>()>& meanwhile) {
+  const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
+  const kubernetes::Ask ask = [&api](const std::string& path) { return api->list(path, Deadline::in(kind::kApiCall)); };
+  TeamPlatform team{.file = platform.file.string(),
+                    .components = {},
+                    .remarks = {},
+                    .kubernetes_nodes = platform.kubernetes_nodes,
+                    .built_in = platform.built_in};
+  while (true) {
+    const kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(ask));
+    team.components = kubernetes::recognise(inventory, platform.hints());
+    const std::string lacking = missing(team.components, inventory);
+    if (lacking.empty()) {
+      team.remarks = kubernetes::remarks_on(inventory, team.components);
+      for (FoundComponent& component : team.components) {
+        compare_with_ours(component);
+        CHAMBER_CHECK(complete(component, *api));
+      }
+      return team;
+    }
+    if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was coming up");
+    if (deadline.expired()) return fail(ErrorKind::kSystem, "{} does not come up: {}", team.file, lacking);
+    CHAMBER_CHECK(meanwhile());
+    static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
+  }
+}
+
+}  // namespace chamber
