@@ -73,7 +73,7 @@ Result<int> up(const UpOptions& options) {
     if (!options.attached) CHAMBER_CHECK(cell->detach());
     if (substrate_for(options.on) == kKind) {
       progress.line(fmt::format("kubectl --kubeconfig {} --namespace {} get pods",
-                                (cell->folder().path() / kind::kKubeconfig).string(), kind::kNamespace));
+                                (cell->folder().path() / kind::kKubeconfig).string(), kubernetes::kNamespace));
     }
     say_up(options, cell->folder().id(), result.at("bring_up"), progress);
     if (options.attached) {

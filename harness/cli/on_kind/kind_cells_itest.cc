@@ -262,9 +262,9 @@ TEST_F(KindCells, APodMayTalkToThoseItNeedsAndToNobodyElse) {
         const std::string door = fmt::format("{}-0 {}", to, number);
         script += fmt::format("(busybox nc -w 2 {0} -e true && echo {0}) & ", door);
         const auto way = std::tie(from, to, name);
-        const bool is_needed = std::any_of(kind::flows().begin(), kind::flows().end(), [&](const kind::Flow& flow) {
-          return std::tie(flow.from, flow.to, flow.port) == way;
-        });
+        const bool is_needed =
+            std::any_of(kubernetes::flows().begin(), kubernetes::flows().end(),
+                        [&](const kubernetes::Flow& flow) { return std::tie(flow.from, flow.to, flow.port) == way; });
         if (is_needed) needed.insert(door);
       }
     }

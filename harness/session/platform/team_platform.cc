@@ -57,14 +57,14 @@ void compare_with_ours(FoundComponent& found) {
 }
 
 // What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
-Result<void> complete(FoundComponent& found, kind::KubeClient& api) {
-  const Deadline deadline = Deadline::in(kind::kApiCall);
+Result<void> complete(FoundComponent& found, kubernetes::KubeClient& api) {
+  const Deadline deadline = Deadline::in(kubernetes::kApiCall);
   const std::string space = "/api/v1/namespaces/" + found.pods.front().name_space;
   for (FoundPod& pod : found.pods) {
     if (!pod.label.first.empty()) continue;
     pod.label = {kGivenLabel, pod.name};
     const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
-    CHAMBER_TRY(api.call(kind::merge_patch(space + "/pods/" + pod.name, patch), deadline));
+    CHAMBER_TRY(api.call(kubernetes::merge_patch(space + "/pods/" + pod.name, patch), deadline));
   }
   if (found.tls.secret.empty() || !found.tls.authority.empty()) return {};
   const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
@@ -135,8 +135,10 @@ Result<json> install_message(const kubernetes::PlatformFile& platform, const fs:
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
                                    Deadline deadline, const std::function<Result<void>()>& meanwhile) {
-  const auto api = CHAMBER_TRY(kind::KubeClient::from_kubeconfig(kubeconfig));
-  const kubernetes::Ask ask = [&api](const std::string& path) { return api->list(path, Deadline::in(kind::kApiCall)); };
+  const auto api = CHAMBER_TRY(kubernetes::KubeClient::from_kubeconfig(kubeconfig));
+  const kubernetes::Ask ask = [&api](const std::string& path) {
+    return api->list(path, Deadline::in(kubernetes::kApiCall));
+  };
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
                     .remarks = {},
