@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "harness/net/auth/base64.h"
 #include "reports/format/escape.h"
 
 namespace chamber::html {
@@ -9,22 +10,10 @@ namespace {
 
 // "sha256-…" as a content security policy wants it: the digest in base64.
 std::string policy_hash(std::string_view hex) {
-  constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  const auto nibble = [](char c) { return static_cast<unsigned>(c <= '9' ? c - '0' : c - 'a' + 10); };
-  std::string base64;
-  unsigned bits = 0;
-  int pending = 0;
-  for (const char digit : hex) {
-    bits = (bits << 4) | nibble(digit);
-    pending += 4;
-    if (pending >= 6) {
-      pending -= 6;
-      base64 += kAlphabet[(bits >> pending) & 63U];
-    }
-  }
-  if (pending > 0) base64 += kAlphabet[(bits << (6 - pending)) & 63U];
-  while (base64.size() % 4 != 0) base64 += '=';
-  return "'sha256-" + base64 + "'";
+  std::string digest;
+  for (std::size_t i = 0; i < hex.size(); i += 2)
+    digest += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, 16));
+  return "'sha256-" + base64_encode(digest) + "'";
 }
 
 }  // namespace

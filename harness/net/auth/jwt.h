@@ -13,7 +13,4 @@ namespace chamber {
 [[nodiscard]] Result<std::string> sign_jwt(const nlohmann::json& claims, const std::string& key_id,
                                            const std::string& private_key_pem);
 
-// Base64 (RFC 4648) as JSON APIs carry bytes; kInput when the text is none.
-[[nodiscard]] Result<std::string> base64_decode(const std::string& text);
-
 }  // namespace chamber

@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/net/auth/base64.h"
 #include "harness/net/openssl.h"
 
 namespace chamber {
@@ -47,15 +48,6 @@ TEST(Jwt, IsSignedSoThatOthersCanVerifyIt) {
   EXPECT_EQ(verify(token->substr(0, second)), 1);
   EXPECT_NE(verify(token->substr(1, second - 1)), 1);
   EXPECT_EQ(sign_jwt({}, "key-1", "no key").error().kind(), ErrorKind::kInput);
-}
-
-// RFC 4648, section 10.
-TEST(Base64, DecodesTheVectorsOfItsStandard) {
-  const std::pair<const char*, const char*> vectors[] = {{"", ""},        {"Zg==", "f"},        {"Zm8=", "fo"},
-                                                         {"Zm9v", "foo"}, {"Zm9vYg==", "foob"}, {"Zm9vYmFy", "foobar"}};
-  for (const auto& [text, bytes] : vectors) EXPECT_EQ(*base64_decode(text), bytes);
-  EXPECT_FALSE(base64_decode("Zg="));
-  EXPECT_FALSE(base64_decode("Z*=="));
 }
 
 }  // namespace

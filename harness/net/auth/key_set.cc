@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/net/auth/base64.h"
 #include "harness/net/openssl.h"
 
 namespace chamber {
@@ -100,23 +101,6 @@ Result<void> JsonWebKeySet::verify(std::string_view token) const {
       EVP_DigestVerify(context.get(), bytes(signature), signature.size(), bytes(signed_part), signed_part.size());
   if (valid == 1) return {};
   return fail(ErrorKind::kSystem, "the signature is not of key {}: {}", id, openssl::error_text());
-}
-
-Result<std::string> base64url_decode(std::string_view text) {
-  std::string plain(text);
-  const bool known = std::all_of(plain.begin(), plain.end(),
-                                 [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; });
-  if (!known || plain.size() % 4 == 1) return fail(ErrorKind::kSystem, "not base64url");
-  std::replace(plain.begin(), plain.end(), '-', '+');
-  std::replace(plain.begin(), plain.end(), '_', '/');
-  const std::size_t padding = (4 - plain.size() % 4) % 4;
-  plain.append(padding, '=');
-  std::string decoded(plain.size() / 4 * 3, '\0');
-  const int size =
-      EVP_DecodeBlock(reinterpret_cast<unsigned char*>(decoded.data()), bytes(plain), static_cast<int>(plain.size()));
-  if (size < 0) return fail(ErrorKind::kSystem, "not base64url");
-  decoded.resize(static_cast<std::size_t>(size) - padding);
-  return decoded;
 }
 
 }  // namespace chamber

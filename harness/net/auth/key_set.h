@@ -32,7 +32,4 @@ class JsonWebKeySet {
   std::unique_ptr<Keys> keys_;
 };
 
-// RFC 4648, 5, without padding. kSystem for anything else.
-[[nodiscard]] Result<std::string> base64url_decode(std::string_view text);
-
 }  // namespace chamber

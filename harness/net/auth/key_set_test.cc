@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "harness/net/auth/base64.h"
 #include "harness/net/openssl.h"
 
 namespace chamber {
@@ -65,14 +66,7 @@ TEST(JsonWebKeySet, RefusesASignatureOfAnotherText) {
 }
 
 std::string base64url(const std::vector<unsigned char>& bytes) {
-  std::string text(bytes.size() * 4 / 3 + 5, '\0');
-  const int size =
-      EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), bytes.data(), static_cast<int>(bytes.size()));
-  text.resize(static_cast<std::size_t>(size));
-  std::replace(text.begin(), text.end(), '+', '-');
-  std::replace(text.begin(), text.end(), '/', '_');
-  text.erase(std::find(text.begin(), text.end(), '='), text.end());
-  return text;
+  return base64url_encode(std::string(bytes.begin(), bytes.end()));
 }
 
 std::vector<unsigned char> signature_of(EVP_PKEY* key, const std::string& text) {
@@ -102,15 +96,6 @@ TEST(JsonWebKeySet, AcceptsWhatItsKeySigned) {
   const std::string text = "eyJhbGciOiJSUzI1NiIsImtpZCI6IjEifQ.e30";
   const auto verified = set->verify(text + "." + base64url(signature_of(key.get(), text)));
   EXPECT_TRUE(verified) << verified.error().message();
-}
-
-TEST(Base64Url, DecodesWithoutPadding) {
-  EXPECT_EQ(*base64url_decode("YQ"), "a");
-  EXPECT_EQ(*base64url_decode("YWI"), "ab");
-  EXPECT_EQ(*base64url_decode("YWJj"), "abc");
-  EXPECT_EQ(*base64url_decode("-_8"), "\xfb\xff");
-  EXPECT_FALSE(base64url_decode("YQ==").ok());
-  EXPECT_FALSE(base64url_decode("Y").ok());
 }
 
 }  // namespace

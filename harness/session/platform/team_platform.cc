@@ -17,7 +17,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
-#include "harness/net/auth/jwt.h"
+#include "harness/net/auth/base64.h"
 #include "harness/session/client/cell_client.h"
 
 namespace chamber {
