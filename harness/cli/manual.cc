@@ -6,6 +6,8 @@
 #include <array>
 #include <vector>
 
+#include "harness/base/utf8.h"
+
 namespace chamber {
 namespace {
 
@@ -54,13 +56,6 @@ std::string_view plain_letter(char letter) {
     default:
       return {};
   }
-}
-
-// How many bytes of UTF-8 follow the first one; 0: it is none.
-std::size_t bytes_after(unsigned char first) {
-  if (first >= 0xF0) return 3;
-  if (first >= 0xE0) return 2;
-  return first >= 0xC0 ? 1 : 0;
 }
 
 std::string bold(std::string_view text) {
@@ -164,12 +159,9 @@ std::string roff_text(std::string_view text) {
       out += plain;
     } else if (letter < 0x80) {
       out += letter < ' ' ? ' ' : text[i];
-    } else if (const std::size_t more = bytes_after(letter); more > 0 && i + more < text.size()) {
-      unsigned point = letter & (0x3FU >> more);
-      for (const std::size_t last = i + more; i < last;) {
-        point = point << 6 | (static_cast<unsigned char>(text[++i]) & 0x3FU);
-      }
-      out += fmt::format("\\[u{:04X}]", point);
+    } else if (const utf8::Character wide = utf8::first_of(text.substr(i)); wide.bytes > 0) {
+      out += fmt::format("\\[u{:04X}]", static_cast<unsigned>(wide.code));
+      i += wide.bytes - 1;
     } else {
       out += '?';
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "harness/base/utf8.h"
 #include "harness/document/text_check.h"
 
 namespace chamber::document {
@@ -40,12 +41,12 @@ Result<std::string> from_utf16(std::string_view bytes, const Utf16& form, std::s
     if (i + 1 == bytes.size()) return wrong("this UTF-16 text ends within a character");
     const char32_t unit = unit_at(i);
     if (!is_surrogate(unit)) {
-      append_code_point(text, unit);
+      utf8::append(text, unit);
       continue;
     }
     const char32_t next = i + 3 < bytes.size() ? unit_at(i + 2) : 0;
     if (!is_high_surrogate(unit) || !is_low_surrogate(next)) return wrong("half a character of UTF-16 stands here");
-    append_code_point(text, joined_surrogates(unit, next));
+    utf8::append(text, joined_surrogates(unit, next));
     i += 2;
   }
   return text;
@@ -68,31 +69,11 @@ Result<std::string> decode(std::string bytes, std::string_view name) {
   return bytes;
 }
 
-void append_code_point(std::string& text, char32_t code) {
-  constexpr char32_t kRest = 0x3F;
-  const auto byte = [&](char32_t bits) { text += static_cast<char>(bits); };
-  if (code < 0x80) {
-    byte(code);
-    return;
-  }
-  if (code < 0x800) {
-    byte(0xC0 | (code >> 6U));
-  } else if (code < 0x10000) {
-    byte(0xE0 | (code >> 12U));
-    byte(0x80 | ((code >> 6U) & kRest));
-  } else {
-    byte(0xF0 | (code >> 18U));
-    byte(0x80 | ((code >> 12U) & kRest));
-    byte(0x80 | ((code >> 6U) & kRest));
-  }
-  byte(0x80 | (code & kRest));
-}
-
 std::string place_in(std::string_view text, std::size_t offset) {
   const std::string_view before = text.substr(0, offset);
   const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
   return fmt::format("{}:{}", 1 + std::count(before.begin(), before.end(), '\n'),
-                     1 + code_points(before.substr(line_start)));
+                     1 + utf8::length(before.substr(line_start)));
 }
 
 }  // namespace chamber::document

@@ -27,7 +27,6 @@ namespace chamber::document {
 [[nodiscard]] constexpr char32_t joined_surrogates(char32_t high, char32_t low) {
   return 0x10000 + ((high - 0xD800) << 10U) + (low - 0xDC00);
 }
-void append_code_point(std::string& text, char32_t code);
 
 // "line:column" of a byte of UTF-8 text, both from 1, columns in code points.
 [[nodiscard]] std::string place_in(std::string_view text, std::size_t offset);

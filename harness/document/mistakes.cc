@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "harness/base/utf8.h"
+
 namespace chamber::document {
 namespace {
 
@@ -70,8 +72,7 @@ std::string quote(std::string_view text) {
   std::size_t used = 0;
   for (const char c : text) {
     // Cut between code points, never inside one.
-    const bool continues = (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
-    if (used >= kQuotedBytes && !continues) return shown + "…\"";
+    if (used >= kQuotedBytes && !utf8::continues(c)) return shown + "…\"";
     ++used;
     if (c == '\n') {
       shown += "\\n";

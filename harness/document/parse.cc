@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "harness/base/fd.h"
+#include "harness/base/utf8.h"
 #include "harness/document/decode.h"
 #include "harness/document/text_check.h"
 
@@ -46,7 +47,7 @@ class Places {
     const auto bytes = std::min(static_cast<std::size_t>(std::max(mark.column, 0)), rest.size());
     // The parser goes forward, so each piece of a line is counted once, however long the line.
     if (line != last_.line || bytes < last_.bytes) last_ = {line, 0, 0};
-    last_.points += code_points(rest.substr(last_.bytes, bytes - last_.bytes));
+    last_.points += utf8::length(rest.substr(last_.bytes, bytes - last_.bytes));
     last_.bytes = bytes;
     return Source::at(name_, static_cast<int>(line) + 1, 1 + static_cast<int>(last_.points));
   }
@@ -55,7 +56,7 @@ class Places {
     const auto next = std::upper_bound(line_starts_.begin(), line_starts_.end(), offset);
     const std::size_t start = *std::prev(next);
     return Source::at(name_, static_cast<int>(next - line_starts_.begin()),
-                      1 + static_cast<int>(code_points(text_.substr(start, offset - start))));
+                      1 + static_cast<int>(utf8::length(text_.substr(start, offset - start))));
   }
 
  private:

@@ -17,7 +17,4 @@ struct BadByte {
 // tab and line ends (YAML 1.2, production 1).
 [[nodiscard]] std::optional<BadByte> find_bad_byte(std::string_view text);
 
-// How many code points valid UTF-8 holds; a code point cut off at the end counts.
-[[nodiscard]] std::size_t code_points(std::string_view text);
-
 }  // namespace chamber::document

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "harness/base/utf8.h"
 #include "matrix/run/violations.h"
 
 namespace chamber::matrix {
@@ -16,11 +17,8 @@ constexpr std::size_t kMostText = 300;
 constexpr std::size_t kMostEvidence = 3;  // lines
 constexpr std::streamoff kLogTail = 4096;
 
-std::string shortened(std::string text) {
-  if (text.size() <= kMostText) return text;
-  std::size_t cut = kMostText;
-  while (cut > 0 && (static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) --cut;  // not inside of a character
-  return text.substr(0, cut) + "…";
+std::string shortened(const std::string& text) {
+  return utf8::shortened(text, kMostText);
 }
 
 Status status_of(const std::string& judgement) {

@@ -19,7 +19,4 @@ namespace chamber {
 // For a terminal: no control sequences, one line.
 [[nodiscard]] std::string escape_terminal(std::string_view text);
 
-// Columns that a text takes on a terminal, for text of single-width characters.
-[[nodiscard]] std::size_t columns(std::string_view utf8);
-
 }  // namespace chamber

@@ -64,9 +64,5 @@ TEST(Escape, AnyBytesAreSafe) {
   }
 }
 
-TEST(Escape, ColumnsCountCharacters) {
-  EXPECT_EQ(columns("✓ pass"), 6U);
-}
-
 }  // namespace
 }  // namespace chamber

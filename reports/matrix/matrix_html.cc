@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/base/utf8.h"
 #include "reports/assets.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
@@ -174,13 +175,6 @@ std::string left_out(const MatrixResult& result) {
   return out + "</tbody></table></div>\n";
 }
 
-std::string brief(const std::string& why) {
-  if (why.size() <= kMostWhy) return why;
-  std::size_t cut = kMostWhy;
-  while (cut > 0 && (static_cast<unsigned char>(why[cut]) & 0xC0U) == 0x80U) --cut;
-  return why.substr(0, cut) + "…";
-}
-
 // Texts that many cases share, once each.
 class Texts {
  public:
@@ -211,7 +205,7 @@ std::string data_of(const MatrixResult& result) {
     row.push_back(test.attempts.size());
     row.push_back(std::round(test.seconds() * 10) / 10);
     row.push_back(test.id);
-    row.push_back(texts.index(brief(telling == nullptr ? test.why : telling->why)));
+    row.push_back(texts.index(utf8::shortened(telling == nullptr ? test.why : telling->why, kMostWhy)));
     // The link is nearly always <base>cells/<id>/<number>/report.html: only the base is told.
     const std::string link = telling == nullptr ? "" : telling->link();
     const std::string usual = link.empty() ? "" : fmt::format("cells/{}/{}/report.html", test.id, telling->number);

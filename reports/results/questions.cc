@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "harness/base/utf8.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/gate/statistics.h"
@@ -30,11 +31,11 @@ std::string table_of(const Answer& answer) {
   std::vector<std::size_t> widths;
   for (const std::string& column : answer.columns) widths.push_back(column.size());
   for (const auto& row : answer.rows) {
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], columns(text_of(row[i])));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], utf8::length(text_of(row[i])));
   }
   std::string out;
   const auto add = [&](const std::string& text, std::size_t column, bool to_the_right) {
-    const std::string room(widths[column] - std::min(widths[column], columns(text)), ' ');
+    const std::string room(widths[column] - std::min(widths[column], utf8::length(text)), ' ');
     const bool is_last = column + 1 == widths.size();
     out += to_the_right ? room + text : text + (is_last ? "" : room);
     out += is_last ? "\n" : "  ";

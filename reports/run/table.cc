@@ -1,5 +1,6 @@
 #include <array>
 
+#include "harness/base/utf8.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
@@ -43,7 +44,7 @@ class Writer {
       const std::size_t space = std::min(rest.find(' '), rest.size());
       const std::string_view word = rest.substr(0, space);
       rest.remove_prefix(std::min(rest.size(), space + 1));
-      if (!line.empty() && columns(line) + 1 + columns(word) > width) end_line();
+      if (!line.empty() && utf8::length(line) + 1 + utf8::length(word) > width) end_line();
       if (!line.empty()) line += ' ';
       line += word;
     }
@@ -64,7 +65,7 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   const bool enforced = result.not_enforced.empty();
   std::string label =
       enforced ? fmt::format("{} {}", table_sign(result.judgement), to_string(result.judgement)) : "- not enforced";
-  label.append(kJudgementWidth - std::min(kJudgementWidth, columns(label)), ' ');
+  label.append(kJudgementWidth - std::min(kJudgementWidth, utf8::length(label)), ' ');
   std::string out = fmt::format("  {} {}", writer.judged(enforced ? result.judgement : Judgement::kInconclusive, label),
                                 escape_terminal(result.check));
   if (result.budget) {

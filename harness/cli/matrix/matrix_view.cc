@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "harness/base/utf8.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 
@@ -20,7 +21,7 @@ std::size_t terminal_width() {
 }
 
 std::string cut(const std::string& text, std::size_t width) {
-  return columns(text) <= width ? text : text.substr(0, width - 1);
+  return utf8::length(text) <= width ? text : std::string(utf8::prefix(text, width - 1));
 }
 
 std::string_view colour(matrix::Status status) {

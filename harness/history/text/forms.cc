@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "harness/base/utf8.h"
 #include "harness/document/decode.h"
 
 namespace chamber::forms {
@@ -76,10 +77,10 @@ std::string unescaped(std::string_view text) {
     const bool pair = document::is_high_surrogate(*code) && text.substr(std::min(i + 1, text.size()), 2) == "\\u";
     const auto low = pair ? hex4(text.substr(i + 3)) : std::nullopt;
     if (low && document::is_low_surrogate(*low)) {
-      document::append_code_point(result, document::joined_surrogates(*code, *low));
+      utf8::append(result, document::joined_surrogates(*code, *low));
       i += 6;
     } else {
-      document::append_code_point(result, document::is_surrogate(*code) ? kUnknown : *code);
+      utf8::append(result, document::is_surrogate(*code) ? kUnknown : *code);
     }
   }
   return result;
