@@ -7,9 +7,21 @@
 namespace chamber::load {
 namespace {
 
-constexpr std::uint64_t kLargest = (std::uint64_t{1} << Histogram::kLargestBits) - 1;
-constexpr std::array<const char*, 6> kNames = {"p50_ns", "p90_ns", "p95_ns", "p99_ns", "p99.9_ns", "p99.99_ns"};
-constexpr std::array<double, 6> kPercents = {50, 90, 95, 99, 99.9, 99.99};
+constexpr int kStepBits = 6;  // 64 steps per power of two
+
+// Values below 128 ns have a step each; above, the top seven bits pick it.
+std::uint32_t step_of(std::uint64_t nanoseconds) {
+  const int width = std::bit_width(nanoseconds);
+  const int shift = std::max(0, width - kStepBits - 1);
+  return (static_cast<std::uint32_t>(shift) << kStepBits) + static_cast<std::uint32_t>(nanoseconds >> shift);
+}
+
+// The middle of a step.
+std::uint64_t value_of(std::uint32_t step) {
+  const std::uint32_t shift = step < (2U << kStepBits) ? 0 : (step >> kStepBits) - 1;
+  const std::uint64_t low = std::uint64_t{step - (shift << kStepBits)} << shift;
+  return low + ((std::uint64_t{1} << shift) >> 1);
+}
 
 void lower_to(std::atomic<Duration::rep>& least, Duration::rep value) {
   Duration::rep seen = least.load(std::memory_order_relaxed);
@@ -23,121 +35,75 @@ void raise_to(std::atomic<Duration::rep>& most, Duration::rep value) {
 
 }  // namespace
 
-// Values up to 2 * 128 stand for themselves. Above, a value with its highest bit at position b lies in the row
-// b - 7, whose 128 buckets are 2^(b - 7) wide.
-std::size_t Histogram::bucket_of(Duration value) {
-  const std::uint64_t v = std::min(kLargest, static_cast<std::uint64_t>(std::max<Duration::rep>(0, value.count())));
-  const unsigned width = static_cast<unsigned>(std::bit_width(v));
-  const unsigned row = width > kPartBits ? width - kPartBits - 1 : 0;
-  return (std::size_t{row} << kPartBits) + static_cast<std::size_t>(v >> row);
+std::uint32_t& Histogram::slot(std::uint32_t index) {
+  if (counts_.empty()) first_ = index;
+  if (index < first_) {
+    counts_.insert(counts_.begin(), first_ - index, 0);
+    first_ = index;
+  }
+  if (index - first_ >= counts_.size()) counts_.resize(index - first_ + 1, 0);
+  return counts_[index - first_];
 }
 
-Duration Histogram::bucket_end(std::size_t bucket) {
-  const std::size_t row = bucket >> kPartBits;
-  const std::size_t shift = row > 0 ? row - 1 : 0;
-  const std::uint64_t part = bucket - (shift << kPartBits);
-  return Duration(static_cast<Duration::rep>(((part + 1) << shift) - 1));
-}
-
-void Histogram::add(Duration value, std::uint64_t times) {
-  if (times == 0) return;
-  value = std::max(value, Duration::zero());
-  counts_[bucket_of(value)] += times;
-  count_ += times;
-  sum_ += value * static_cast<Duration::rep>(times);
-  shortest_ = std::min(shortest_, value);
-  longest_ = std::max(longest_, value);
+void Histogram::add(Duration latency) {
+  latency = std::max(latency, Duration::zero());
+  ++slot(step_of(static_cast<std::uint64_t>(latency.count())));
+  ++count_;
+  least_ = std::min(least_, latency);
+  greatest_ = std::max(greatest_, latency);
 }
 
 void Histogram::merge(const Histogram& other) {
-  for (std::size_t i = 0; i < kBuckets; ++i) counts_[i] += other.counts_[i];
+  if (other.count_ == 0) return;
+  slot(other.first_);
+  slot(other.first_ + static_cast<std::uint32_t>(other.counts_.size()) - 1);
+  for (std::size_t i = 0; i < other.counts_.size(); ++i) counts_[other.first_ - first_ + i] += other.counts_[i];
   count_ += other.count_;
-  sum_ += other.sum_;
-  shortest_ = std::min(shortest_, other.shortest_);
-  longest_ = std::max(longest_, other.longest_);
+  least_ = std::min(least_, other.least_);
+  greatest_ = std::max(greatest_, other.greatest_);
 }
 
 Histogram Histogram::since(const Histogram& earlier) const {
   Histogram difference = *this;
-  for (std::size_t i = 0; i < kBuckets; ++i) difference.counts_[i] -= earlier.counts_[i];
+  for (std::uint32_t i = 0; i < earlier.counts_.size(); ++i) difference.slot(earlier.first_ + i) -= earlier.counts_[i];
   difference.count_ -= earlier.count_;
-  difference.sum_ -= earlier.sum_;
   return difference;
 }
 
-Duration Histogram::mean() const {
-  return count_ == 0 ? Duration::zero() : sum_ / static_cast<Duration::rep>(count_);
-}
-
-Duration Histogram::percentile(double percent) const {
+Duration Histogram::quantile(double share) const {
   if (count_ == 0) return Duration::zero();
-  const double exact = std::clamp(percent, 0.0, 100.0) / 100 * static_cast<double>(count_);
-  const auto rank = std::max<std::uint64_t>(1, static_cast<std::uint64_t>(std::ceil(exact)));
+  const double wanted = std::ceil(std::clamp(share, 0.0, 1.0) * static_cast<double>(count_));
+  const std::uint64_t rank = std::clamp<std::uint64_t>(static_cast<std::uint64_t>(wanted), 1, count_);
+  if (rank == count_ && counts_.back() > 0) return greatest_;  // after since() the last step may be empty
   std::uint64_t seen = 0;
-  for (std::size_t i = 0; i < kBuckets; ++i) {
+  for (std::size_t i = 0; i < counts_.size(); ++i) {
     seen += counts_[i];
-    if (seen >= rank) return std::min(bucket_end(i), longest_);
-  }
-  return longest_;
-}
-
-nlohmann::json Histogram::to_json() const {
-  nlohmann::json json = {{"count", count_},
-                         {"mean_ns", mean().count()},
-                         {"min_ns", shortest().count()},
-                         {"max_ns", longest_.count()},
-                         {"buckets", nlohmann::json::array()}};
-  for (std::size_t i = 0; i < kNames.size(); ++i) json[kNames[i]] = percentile(kPercents[i]).count();
-  for (std::size_t i = 0; i < kBuckets; ++i) {
-    if (counts_[i] != 0) json["buckets"].push_back({i, counts_[i]});
-  }
-  return json;
-}
-
-Result<Histogram> Histogram::from_json(const nlohmann::json& json) {
-  Histogram histogram;
-  try {
-    for (const auto& bucket : json.at("buckets")) {
-      const auto index = bucket.at(0).get<std::size_t>();
-      if (index >= kBuckets) return fail(ErrorKind::kInput, "a histogram has no bucket {}", index);
-      histogram.counts_[index] += bucket.at(1).get<std::uint64_t>();
-      histogram.count_ += bucket.at(1).get<std::uint64_t>();
+    if (seen >= rank) {
+      const Duration middle(static_cast<Duration::rep>(value_of(first_ + static_cast<std::uint32_t>(i))));
+      return std::clamp(middle, least_, greatest_);
     }
-    if (histogram.count_ != json.at("count").get<std::uint64_t>()) {
-      return fail(ErrorKind::kInput, "a histogram's buckets do not add up to its count");
-    }
-    if (histogram.count_ == 0) return histogram;
-    histogram.shortest_ = Duration(json.at("min_ns").get<Duration::rep>());
-    histogram.longest_ = Duration(json.at("max_ns").get<Duration::rep>());
-    histogram.sum_ = Duration(json.at("mean_ns").get<Duration::rep>()) * static_cast<Duration::rep>(histogram.count_);
-  } catch (const nlohmann::json::exception& problem) {
-    return fail(ErrorKind::kInput, "not a histogram: {}", problem.what());
   }
-  return histogram;
+  return greatest_;
 }
 
-SharedHistogram::SharedHistogram() : shards_(std::make_unique<std::array<Shard, kShards>>()) {}
-
-void SharedHistogram::add(Duration value, std::uint32_t writer) {
+void SharedHistogram::add(Duration latency, std::uint32_t writer) {
   Shard& shard = (*shards_)[writer % kShards];
-  value = std::max(value, Duration::zero());
-  shard.sum.fetch_add(value.count(), std::memory_order_relaxed);
-  lower_to(shard.shortest, value.count());
-  raise_to(shard.longest, value.count());
-  shard.counts[Histogram::bucket_of(value)].fetch_add(1, std::memory_order_relaxed);
+  latency = std::max(latency, Duration::zero());
+  lower_to(shard.least, latency.count());
+  raise_to(shard.greatest, latency.count());
+  shard.counts[step_of(static_cast<std::uint64_t>(latency.count()))].fetch_add(1, std::memory_order_release);
 }
 
 Histogram SharedHistogram::snapshot() const {
   Histogram all;
   for (const Shard& shard : *shards_) {
-    for (std::size_t i = 0; i < Histogram::kBuckets; ++i) {
-      const std::uint64_t count = shard.counts[i].load(std::memory_order_relaxed);
-      all.counts_[i] += count;
+    for (std::uint32_t step = 0; step < kSteps; ++step) {
+      const std::uint32_t count = shard.counts[step].load(std::memory_order_acquire);
+      if (count > 0) all.slot(step) += count;
       all.count_ += count;
     }
-    all.sum_ += Duration(shard.sum.load(std::memory_order_relaxed));
-    all.shortest_ = std::min(all.shortest_, Duration(shard.shortest.load(std::memory_order_relaxed)));
-    all.longest_ = std::max(all.longest_, Duration(shard.longest.load(std::memory_order_relaxed)));
+    all.least_ = std::min(all.least_, Duration(shard.least.load(std::memory_order_relaxed)));
+    all.greatest_ = std::max(all.greatest_, Duration(shard.greatest.load(std::memory_order_relaxed)));
   }
   return all;
 }

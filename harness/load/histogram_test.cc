@@ -12,94 +12,66 @@
 namespace chamber::load {
 namespace {
 
-TEST(Histogram, CutsTheWholeRangeIntoBucketsWithoutGaps) {
-  Duration previous(-1);
-  for (std::size_t bucket = 0; bucket < Histogram::kBuckets; ++bucket) {
-    const Duration end = Histogram::bucket_end(bucket);
-    ASSERT_GT(end, previous) << bucket;
-    ASSERT_EQ(Histogram::bucket_of(end), bucket);
-    ASSERT_EQ(Histogram::bucket_of(previous + Duration(1)), bucket);
-    const auto width = static_cast<double>((end - previous).count());
-    if (end >= Duration(256)) {
-      ASSERT_LE(width / static_cast<double>(previous.count() + 1), 1.0 / 128) << bucket;
-    }
-    previous = end;
-  }
-  EXPECT_EQ(previous, Duration((1LL << Histogram::kLargestBits) - 1));
+// The definition, by sorting.
+Duration exact(std::vector<Duration> values, double share) {
+  std::sort(values.begin(), values.end());
+  const auto rank = static_cast<std::size_t>(std::ceil(share * static_cast<double>(values.size())));
+  return values[std::max<std::size_t>(rank, 1) - 1];
 }
 
-// Against sorting: the reported percentile is never below the true one, and at most 0.8 % above.
-TEST(Histogram, KeepsItsErrorBound) {
-  Random random(3);
-  for (const double spread : {3.0, 8.0, 20.0}) {
-    Histogram histogram;
-    std::vector<Duration::rep> values;
-    for (int i = 0; i < 20'000; ++i) {
-      values.push_back(static_cast<Duration::rep>(std::exp(random.unit() * spread)));
-      histogram.add(Duration(values.back()));
+TEST(Histogram, QuantilesAreWithinOnePercentOfSorting) {
+  Random random(11);
+  for (int round = 0; round < 50; ++round) {
+    Histogram sketch;
+    std::vector<Duration> values;
+    const std::uint64_t count = 1 + random.below(3000);
+    for (std::uint64_t i = 0; i < count; ++i) {
+      values.emplace_back(random.below(std::uint64_t{1} << (1 + random.below(50))));
+      sketch.add(values.back());
     }
-    std::sort(values.begin(), values.end());
-    for (const double percent : {0.001, 1.0, 10.0, 50.0, 90.0, 99.0, 99.9, 99.99, 100.0}) {
-      const auto rank = static_cast<std::size_t>(std::ceil(percent / 100 * static_cast<double>(values.size())));
-      const auto exact = static_cast<double>(values[std::max<std::size_t>(rank, 1) - 1]);
-      const auto reported = static_cast<double>(histogram.percentile(percent).count());
-      EXPECT_GE(reported, exact) << percent;
-      EXPECT_LE(reported, exact * 1.008) << percent;
+    for (const double share : {0.0, 0.001, 0.5, 0.9, 0.99, 0.999, 1.0}) {
+      const auto wanted = static_cast<double>(exact(values, share).count());
+      EXPECT_NEAR(static_cast<double>(sketch.quantile(share).count()), wanted, wanted * 0.0079) << share;
     }
-    EXPECT_EQ(histogram.longest().count(), values.back());
-    EXPECT_EQ(histogram.shortest().count(), values.front());
+    EXPECT_EQ(sketch.greatest(), *std::max_element(values.begin(), values.end()));
+    EXPECT_EQ(sketch.least(), *std::min_element(values.begin(), values.end()));
   }
 }
 
-TEST(Histogram, IsZeroWhenEmpty) {
-  const Histogram histogram;
-  EXPECT_EQ(histogram.percentile(99), Duration::zero());
-  EXPECT_EQ(histogram.mean(), Duration::zero());
-  EXPECT_EQ(histogram.shortest(), Duration::zero());
+TEST(Histogram, MergingIsTheSameAsAddingAll) {
+  Random random(12);
+  Histogram all;
+  Histogram merged;
+  for (int part = 0; part < 20; ++part) {
+    Histogram one;
+    for (int i = 0; i < 100; ++i) {
+      const Duration latency(random.below(std::uint64_t{1} << (1 + random.below(40))));
+      one.add(latency);
+      all.add(latency);
+    }
+    merged.merge(one);
+  }
+  EXPECT_EQ(merged.count(), all.count());
+  for (const double share : {0.01, 0.5, 0.99, 1.0}) EXPECT_EQ(merged.quantile(share), all.quantile(share));
 }
 
-TEST(Histogram, CountsWhatIsTooLongOrNegativeAtItsEnds) {
-  Histogram histogram;
-  histogram.add(std::chrono::hours(5));
-  histogram.add(Duration(-7));
-  EXPECT_EQ(histogram.count(), 2U);
-  EXPECT_EQ(histogram.longest(), std::chrono::hours(5));
-  EXPECT_EQ(histogram.percentile(1), Duration::zero());
+TEST(Histogram, HoldsTheExtremesOfItsRange) {
+  Histogram sketch;
+  EXPECT_EQ(sketch.quantile(0.5), Duration::zero());
+  sketch.add(Duration(-5));
+  EXPECT_EQ(sketch.greatest(), Duration::zero());
+  sketch.add(Duration::max());
+  EXPECT_EQ(sketch.quantile(1), Duration::max());
+  EXPECT_EQ(sketch.count(), 2U);
 }
 
-TEST(Histogram, MergesAndTakesDifferences) {
+TEST(Histogram, ADifferenceForgetsEarlierLatencies) {
   Histogram first;
-  Histogram second;
-  first.add(Duration(10), 3);
-  second.add(Duration(1000));
+  first.add(std::chrono::seconds(1));
   Histogram both = first;
-  both.merge(second);
-  EXPECT_EQ(both.count(), 4U);
-  EXPECT_EQ(both.percentile(75), Duration(10));
-  EXPECT_EQ(both.longest(), Duration(1000));
-  EXPECT_EQ(both.mean(), Duration(1030 / 4));
-  const Histogram later = both.since(first);
-  EXPECT_EQ(later.count(), 1U);
-  EXPECT_EQ(later.percentile(50), Duration(1000));
-}
-
-TEST(Histogram, SurvivesJson) {
-  Histogram histogram;
-  Random random(5);
-  for (int i = 0; i < 1000; ++i) histogram.add(Duration(static_cast<Duration::rep>(random.below(1'000'000'000))));
-  const auto again = Histogram::from_json(nlohmann::json::parse(histogram.to_json().dump())).value();
-  EXPECT_EQ(again.count(), histogram.count());
-  EXPECT_EQ(again.percentile(99), histogram.percentile(99));
-  EXPECT_EQ(again.longest(), histogram.longest());
-  EXPECT_EQ(again.mean(), histogram.mean());
-}
-
-TEST(Histogram, RefusesJsonThatIsNone) {
-  using nlohmann::json;
-  for (const char* text : {"{}", "[]", R"({"buckets":[[999999,1]],"count":1})", R"({"buckets":[[1,1]],"count":2})",
-                           R"({"buckets":[["a",1]],"count":1})", R"({"buckets":[[1,1]],"count":1})"}) {
-    EXPECT_EQ(Histogram::from_json(json::parse(text)).error().kind(), ErrorKind::kInput) << text;
-  }
+  both.add(Duration(10));
+  EXPECT_EQ(both.since(first).count(), 1U);
+  EXPECT_EQ(both.since(first).quantile(0.99), Duration(10));
 }
 
 TEST(SharedHistogram, LosesNothingUnderManyWriters) {
@@ -114,9 +86,10 @@ TEST(SharedHistogram, LosesNothingUnderManyWriters) {
   for (std::thread& writer : writers) writer.join();
   const Histogram all = shared.snapshot();
   EXPECT_EQ(all.count(), 60'000U);
-  EXPECT_EQ(all.longest(), Duration(5000));
-  EXPECT_EQ(all.shortest(), Duration(1));
-  EXPECT_EQ(all.mean(), Duration(5001 / 2));
+  EXPECT_EQ(all.greatest(), Duration(5000));
+  EXPECT_EQ(all.least(), Duration(1));
+  shared.add(Duration::max(), 0);
+  EXPECT_EQ(shared.snapshot().quantile(1), Duration::max());
 }
 
 }  // namespace

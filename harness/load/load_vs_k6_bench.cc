@@ -123,9 +123,9 @@ void chamber(benchmark::State& state) {
     if (!summary) return state.SkipWithError(summary.error().message().c_str());
     show(state, {.cpu_seconds = own_cpu_seconds() - before,
                  .requests = static_cast<double>(summary->counts.performed()),
-                 .p50_ms = milliseconds_of(summary->latency().percentile(50)),
-                 .p99_ms = milliseconds_of(summary->latency().percentile(99)),
-                 .max_ms = milliseconds_of(summary->latency().longest()),
+                 .p50_ms = milliseconds_of(summary->latency().quantile(0.50)),
+                 .p99_ms = milliseconds_of(summary->latency().quantile(0.99)),
+                 .max_ms = milliseconds_of(summary->latency().greatest()),
                  .dropped = static_cast<double>(summary->counts.dropped),
                  .failed = static_cast<double>(summary->counts.fail + summary->counts.unknown)});
   }

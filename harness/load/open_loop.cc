@@ -261,7 +261,7 @@ void OpenLoop::Engine::roll_window() {
   for (const SharedHistogram& part : latency_) all.merge(part.snapshot());
   const Histogram window = all.since(window_before_);
   window_rate_ = static_cast<double>(window.count()) / seconds(kWindow);
-  window_p99_ = window.percentile(99);
+  window_p99_ = window.quantile(0.99);
   window_before_ = std::move(all);
 }
 
@@ -437,19 +437,6 @@ Histogram LoadSummary::latency() const {
   all.merge(latency_fail);
   all.merge(latency_unknown);
   return all;
-}
-
-nlohmann::json LoadSummary::to_json() const {
-  return {{"ok", counts.ok},
-          {"fail", counts.fail},
-          {"unknown", counts.unknown},
-          {"dropped", counts.dropped},
-          {"stopped", stopped},
-          {"workers", workers},
-          {"latency_ok", latency_ok.to_json()},
-          {"latency_fail", latency_fail.to_json()},
-          {"latency_unknown", latency_unknown.to_json()},
-          {"lateness", lateness.to_json()}};
 }
 
 OpenLoop::OpenLoop(Workload& workload, LoadOptions options, Recorder* recorder, ProcessNumbers& numbers)

@@ -73,7 +73,6 @@ struct LoadSummary {
   std::uint32_t workers = 0;  // the most threads there were
 
   [[nodiscard]] Histogram latency() const;  // of all three
-  [[nodiscard]] nlohmann::json to_json() const;
 };
 
 class OpenLoop {

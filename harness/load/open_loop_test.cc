@@ -210,8 +210,8 @@ TEST_F(OpenLoopTest, AServerThatStallsForASecondShowsInP99) {
     const LoadSummary summary = run(*workload, options);
     EXPECT_EQ(summary.counts.ok, 150U);
     // 100 of the 150 came while it stalled and waited from 0 to 1 s: that is the truth whatever the number of threads.
-    EXPECT_GT(summary.latency_ok.percentile(99), milliseconds(900)) << workers;
-    EXPECT_GT(summary.latency_ok.percentile(75), milliseconds(400)) << workers;
+    EXPECT_GT(summary.latency_ok.quantile(0.99), milliseconds(900)) << workers;
+    EXPECT_GT(summary.latency_ok.quantile(0.75), milliseconds(400)) << workers;
   }
 }
 

@@ -40,7 +40,7 @@ Duration time_taken(const Operation& operation) {
   return overflow ? Duration::max() : Duration(taken);
 }
 
-std::optional<LatencySummary> summary_of(const LatencySketch& sketch) {
+std::optional<LatencySummary> summary_of(const load::Histogram& sketch) {
   if (sketch.count() == 0) return std::nullopt;
   return LatencySummary{.least = ms(sketch.least()),
                         .p50 = ms(sketch.quantile(0.5)),
@@ -238,7 +238,7 @@ void TimelineBuilder::add(const Operation& operation) {
 WorkloadTimeline TimelineBuilder::series(const Workload& workload, const History& about) const {
   WorkloadTimeline result;
   result.final_operations = workload.final_operations;
-  LatencySketch all;
+  load::Histogram all;
   for (const Bin& bin : workload.bins) {
     result.ok += bin.ok.count();
     result.fail += bin.fail;

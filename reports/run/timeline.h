@@ -11,7 +11,7 @@
 
 #include "harness/base/result.h"
 #include "harness/history/history.h"
-#include "reports/run/latency_sketch.h"
+#include "harness/load/histogram.h"
 
 namespace chamber {
 
@@ -106,7 +106,7 @@ class TimelineBuilder {
   struct Bin {
     std::uint64_t fail = 0;
     std::uint64_t unknown = 0;
-    LatencySketch ok;
+    load::Histogram ok;
     Duration wait = Duration::min();
     void merge(const Bin& other);
   };
