@@ -149,6 +149,10 @@ class FakePods final : public Pods, public Hosts {
 // Nodes with one process each, which signals may or may not reach.
 class FakeDisks final : public Disks {
  public:
+  Result<PowerLoss> lose_power(std::string_view, const Survival&) override {
+    return PowerLoss{.unsynced = {.files = 2, .writes = 3, .bytes = 4096, .names = 1}};
+  }
+  Result<void> settle() override { return {}; }
   Result<void> trouble(const std::string&, const DiskTrouble& trouble) override {
     lasts = trouble;
     damages_ = trouble.damages > 0;
@@ -198,9 +202,15 @@ class FakeMemories final : public Memories {
   std::uint64_t ended_ = 0;
 };
 
-class FakeSubstrate final : public Substrate {
+class FakeSubstrate final : public Substrate,
+                            public Processes,
+                            public Files,
+                            public Commands,
+                            public Dns,
+                            public Clocks {
  public:
   FakeSubstrate() {
+    offer(*this, *this, *this);
     for (const char* name : {"vault-0", "vault-1"}) {
       NodeSpec node;
       node.name = name;
@@ -229,11 +239,6 @@ class FakeSubstrate final : public Substrate {
     links_.open = !running_["vault-0"].empty();
     return {};
   }
-  Result<PowerLoss> lose_power(std::string_view node, const Survival& survival) override {
-    if (!has_disk) return Substrate::lose_power(node, survival);
-    CHAMBER_CHECK(signal_all(node, SIGKILL));
-    return PowerLoss{.unsynced = {.files = 2, .writes = 3, .bytes = 4096, .names = 1}};
-  }
   Result<void> signal_program(std::string_view node, std::string_view program, int number) override {
     if (!signals_work) return {};
     if (program != "vault") return fail(ErrorKind::kUnavailable, "nothing runs {}", program);
@@ -246,7 +251,7 @@ class FakeSubstrate final : public Substrate {
     if (names_break) name_trouble = how;
     return {};
   }
-  Result<void> mend_names(std::string_view) override {
+  Result<void> restore_names(std::string_view) override {
     name_trouble.reset();
     return {};
   }
@@ -254,7 +259,7 @@ class FakeSubstrate final : public Substrate {
     clock_off_by = skew.by;
     return {};
   }
-  Result<void> mend_clock(std::string_view) override {
+  Result<void> restore_clock(std::string_view) override {
     clock_off_by = {};
     return {};
   }
@@ -294,11 +299,13 @@ class FakeSubstrate final : public Substrate {
     if (process.name == "look-up") return look_up();
     return ExecResult{0, fake_disks.effective ? "head: No space left on device" : ""};
   }
+  [[nodiscard]] Dns* dns() override { return this; }
+  [[nodiscard]] Clocks* clocks() override { return this; }
   [[nodiscard]] Disks* disks() override { return has_disk ? &fake_disks : nullptr; }
   FakeDisks fake_disks;
   [[nodiscard]] Memories* memories() override { return has_disk ? &fake_memories : nullptr; }
   FakeMemories fake_memories;
-  Result<int> attach(std::string_view, const ProcessSpec&, const std::array<int, 3>&) override { return 0; }
+  Result<int> exec_interactive(std::string_view, const ProcessSpec&, const std::array<int, 3>&) override { return 0; }
   [[nodiscard]] Result<Address> address(std::string_view, std::string_view) const override { return Address{"", 0}; }
   [[nodiscard]] Result<Address> published(std::string_view) const override { return Address{"", 0}; }
   [[nodiscard]] std::string log_tail(std::string_view, std::string_view, int) const override { return ""; }

@@ -14,13 +14,13 @@ TEST_F(FaultTest, AProgramCrashesUnderItsSupervisor) {
   const auto alone = make_of_program("crash", "vault")->apply();
   EXPECT_THAT(alone.error().message(), HasSubstr("nobody would start it again"));
   substrate_.supervise("vault-0");
-  const std::vector<std::string> before = substrate_.processes_in("vault-0");
+  const std::vector<std::string> before = substrate_.processes().processes_in("vault-0");
   const auto crash = make_of_program("crash", "vault");
   ASSERT_TRUE(crash->apply());
   const auto proof = crash->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
   EXPECT_THAT(*proof, HasSubstr(before[0]));
-  EXPECT_EQ(substrate_.processes_in("vault-0")[1], before[1]) << "its supervisor was hurt";
+  EXPECT_EQ(substrate_.processes().processes_in("vault-0")[1], before[1]) << "its supervisor was hurt";
   EXPECT_THAT(make_of_program("crash", "minio")->apply().error().message(), HasSubstr("nothing on vault-0 runs minio"));
   EXPECT_THAT(make_of_program("crash", "")->apply().error().message(), HasSubstr("a program is needed"));
 }
@@ -32,7 +32,7 @@ TEST_F(FaultTest, AProgramStandsStillWhileItsSupervisorRuns) {
   const auto proof = pause->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
   ASSERT_TRUE(pause->undo());
-  EXPECT_TRUE(substrate_.stopped_in("vault-0").empty());
+  EXPECT_TRUE(substrate_.processes().stopped_in("vault-0").empty());
 }
 
 TEST_F(FaultTest, EveryKindProvesItselfAndIsUndone) {
@@ -42,8 +42,8 @@ TEST_F(FaultTest, EveryKindProvesItselfAndIsUndone) {
     const auto proof = fault->prove({});
     EXPECT_TRUE(proof) << kind << ": " << proof.error().message();
     ASSERT_TRUE(fault->undo()) << kind;
-    EXPECT_EQ(substrate_.processes_in("vault-0").size(), 1U) << kind;
-    EXPECT_TRUE(substrate_.stopped_in("vault-0").empty()) << kind;
+    EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U) << kind;
+    EXPECT_TRUE(substrate_.processes().stopped_in("vault-0").empty()) << kind;
     substrate_.fake_links().open = true;
   }
   const LinkRule delay{.delay = std::chrono::milliseconds(50)};
@@ -88,7 +88,7 @@ TEST_F(FaultTest, AHostThatLosesItsPowerIsSilentAndForgetful) {
               HasSubstr("1 vault gone, 3 writes of 4096 bytes to 2 files and 1 changes of names were not synced"));
   EXPECT_THAT(*proof, HasSubstr("nothing answers"));
   ASSERT_TRUE(fault->undo());
-  EXPECT_EQ(substrate_.processes_in("vault-0").size(), 1U);
+  EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U);
   EXPECT_EQ(substrate_.fake_links().active(), 0U);
   EXPECT_EQ(fault->restarted(), std::vector<std::string>{"vault-0"});
 }
@@ -103,7 +103,7 @@ TEST_F(FaultTest, APowerLossThatIsNoneIsNotProven) {
   const auto undone = make("lose_power")->apply();
   EXPECT_THAT(undone.error().message(), HasSubstr("substrate fake can't cut the power of vault-0"));
   EXPECT_EQ(substrate_.fake_links().active(), 0U) << "the links stay cut";
-  EXPECT_EQ(substrate_.processes_in("vault-0").size(), 1U) << "the node stays dead";
+  EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U) << "the node stays dead";
 }
 
 TEST_F(FaultTest, ADiskIsHurtUntilTheEnd) {

@@ -30,7 +30,7 @@ class ClockFault final : public Fault {
   Result<void> apply() override {
     began_ = now();
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(substrate_.skew_clock(node, request_.time.skew, request_.time_to_live));
+      CHAMBER_CHECK(substrate_.clocks()->skew_clock(node, request_.time.skew, request_.time_to_live));
     }
     return {};
   }
@@ -53,7 +53,7 @@ class ClockFault final : public Fault {
   }
 
   Result<void> undo() override {
-    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.mend_clock(node));
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.clocks()->restore_clock(node));
     return {};
   }
 
@@ -79,6 +79,8 @@ class ClockFault final : public Fault {
 
 Result<std::unique_ptr<Fault>> make_clock_fault(const FaultRequest& request, Substrate& substrate) {
   if (!request.time.of) return fail(ErrorKind::kHarness, "a wrong time without who says it");
+  if (substrate.clocks() == nullptr)
+    return fail(ErrorKind::kHarness, "substrate {} cannot inject clock skew", substrate.name());
   return std::make_unique<ClockFault>(request, substrate);
 }
 

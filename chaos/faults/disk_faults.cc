@@ -103,7 +103,7 @@ class DiskFault final : public Fault {
     const std::uint64_t bytes = request_.disk.leaves.value_or(0) + (std::uint64_t{1} << 20U);
     const ProcessSpec writes{
         "probe", {"/bin/sh", "-c", fmt::format("head -c {} /dev/zero > {}; rm -f {}", bytes, file, file)}, {}};
-    const ExecResult done = CHAMBER_TRY(substrate_.exec(node, writes, "", Deadline::in(kProof)));
+    const ExecResult done = CHAMBER_TRY(substrate_.commands().exec(node, writes, "", Deadline::in(kProof)));
     if (done.output.find("No space left on device") != std::string::npos) return {};
     return fail(ErrorKind::kSystem, "{} has room for {} bytes: {}", node, bytes, done.output);
   }

@@ -27,7 +27,7 @@ class MemoryFault final : public Fault {
   Result<void> apply() override {
     until_ = now() + request_.time_to_live;
     for (const std::string& node : request_.targets) {
-      before_[node] = {running_processes(substrate_, node), substrate_.processes_in(node),
+      before_[node] = {running_processes(substrate_, node), substrate_.processes().processes_in(node),
                        CHAMBER_TRY(memories().ended(node))};
       CHAMBER_CHECK(limit(node).context(node));
     }
@@ -99,13 +99,13 @@ class MemoryFault final : public Fault {
   Result<void> take(const std::string& node, std::uint64_t bytes) {
     const ProcessSpec takes{
         "probe", {"/bin/sh", "-c", fmt::format("head -c {0} /dev/zero | tail -c {0} >/dev/null", bytes)}, {}};
-    CHAMBER_TRY(substrate_.exec(node, takes, "", Deadline::in(kTaking)));
+    CHAMBER_TRY(substrate_.commands().exec(node, takes, "", Deadline::in(kTaking)));
     return {};
   }
 
   // Those that ran before and don't any more, each "ID PROGRAM".
   [[nodiscard]] std::vector<std::string> gone_from(const std::string& node) {
-    const std::vector<std::string> left = substrate_.processes_in(node);
+    const std::vector<std::string> left = substrate_.processes().processes_in(node);
     std::vector<std::string> gone;
     std::ranges::copy_if(before_[node].processes, std::back_inserter(gone),
                          [&](const std::string& one) { return std::ranges::find(left, one) == left.end(); });

@@ -24,13 +24,13 @@ class MemoryFaultTest : public FaultTest {
 TEST_F(MemoryFaultTest, TellsWhomTheKernelEndedAndStartsItAgain) {
   const auto fault = limited();
   ASSERT_TRUE(fault->apply());
-  ASSERT_TRUE(substrate_.signal_all("vault-0", SIGKILL));
+  ASSERT_TRUE(substrate_.processes().signal_all("vault-0", SIGKILL));
   const auto proof = fault->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
   EXPECT_THAT(*proof, HasSubstr("ended 1 processes of vault-0 for their memory: vault"));
   ASSERT_TRUE(fault->undo());
   EXPECT_FALSE(substrate_.fake_memories.left.has_value());
-  EXPECT_TRUE(substrate_.state("vault-0", "vault").running);
+  EXPECT_TRUE(substrate_.processes().state("vault-0", "vault").running);
 }
 
 TEST_F(MemoryFaultTest, IsNotProvenWhileAllThatRanRunOn) {
@@ -43,7 +43,7 @@ TEST_F(MemoryFaultTest, IsNotProvenByWhatDiedOtherwise) {
   substrate_.fake_memories.effective = false;
   const auto fault = limited();
   ASSERT_TRUE(fault->apply());
-  ASSERT_TRUE(substrate_.signal_all("vault-0", SIGKILL));
+  ASSERT_TRUE(substrate_.processes().signal_all("vault-0", SIGKILL));
   EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("it has ended 0"));
 }
 

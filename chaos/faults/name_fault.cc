@@ -22,7 +22,7 @@ class NameFault final : public Fault {
   Result<void> apply() override {
     before_ = CHAMBER_TRY(look_up_everywhere());
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(substrate_.break_names(node, request_.names, request_.time_to_live));
+      CHAMBER_CHECK(substrate_.dns()->break_names(node, request_.names, request_.time_to_live));
     }
     return {};
   }
@@ -40,7 +40,7 @@ class NameFault final : public Fault {
   }
 
   Result<void> undo() override {
-    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.mend_names(node));
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.dns()->restore_names(node));
     return {};
   }
 
@@ -75,7 +75,7 @@ class NameFault final : public Fault {
   // As the node's own programs do it.
   Result<std::string> look_up(const std::string& node) {
     const ProcessSpec question{"look-up", {"/usr/bin/getent", "ahostsv4", other_than(node)}, {}};
-    const auto answer = substrate_.exec(node, question, "", Deadline::in(kPatience));
+    const auto answer = substrate_.commands().exec(node, question, "", Deadline::in(kPatience));
     if (!answer && answer.error().kind() == ErrorKind::kTimeout) return std::string("has no answer");
     if (!answer) return tl::unexpected(answer.error());
     if (answer->exit_code != 0) return std::string("is not found");
@@ -90,6 +90,8 @@ class NameFault final : public Fault {
 }  // namespace
 
 Result<std::unique_ptr<Fault>> make_name_fault(const FaultRequest& request, Substrate& substrate) {
+  if (substrate.dns() == nullptr)
+    return fail(ErrorKind::kHarness, "substrate {} cannot inject DNS failures", substrate.name());
   return std::make_unique<NameFault>(request, substrate);
 }
 

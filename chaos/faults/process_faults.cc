@@ -56,8 +56,8 @@ class Kill final : public ProcessFault {
   Result<void> apply() override {
     CHAMBER_CHECK(remember_running());
     for (const std::string& node : request().targets) {
-      died_.push_back(substrate().processes_in(node));
-      CHAMBER_CHECK(substrate().signal_all(node, SIGKILL));
+      died_.push_back(substrate().processes().processes_in(node));
+      CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));
     }
     return {};
   }
@@ -66,7 +66,7 @@ class Kill final : public ProcessFault {
     std::string proof;
     for (std::size_t i = 0; i < request().targets.size(); ++i) {
       const std::string& node = request().targets[i];
-      const auto left = substrate().processes_in(node);
+      const auto left = substrate().processes().processes_in(node);
       if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
       const NodeSpec* const spec = find_node(substrate(), node);
       proof += fmt::format("{}{}: {} gone", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "));
@@ -114,14 +114,14 @@ class Crash final : public ProcessFault {
   Result<void> apply() override {
     if (request().program.empty()) return fail(ErrorKind::kInput, "crash: a program is needed");
     for (const std::string& node : request().targets) {
-      const auto all = substrate().processes_in(node);
+      const auto all = substrate().processes().processes_in(node);
       died_.push_back(running_program(all, request().program));
       if (died_.back().empty()) return fail(ErrorKind::kSystem, "nothing on {} runs {}", node, request().program);
       if (died_.back().size() == all.size()) {
         return fail(ErrorKind::kSystem, "{} runs nothing but {}, so nobody would start it again: use kill", node,
                     request().program);
       }
-      CHAMBER_CHECK(substrate().signal_program(node, request().program, SIGKILL));
+      CHAMBER_CHECK(substrate().processes().signal_program(node, request().program, SIGKILL));
     }
     return {};
   }
@@ -134,7 +134,7 @@ class Crash final : public ProcessFault {
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
-                                 const auto now_there = substrate().processes_in(node);
+                                 const auto now_there = substrate().processes().processes_in(node);
                                  for (const std::string& process : died_[i]) {
                                    if (std::find(now_there.begin(), now_there.end(), process) == now_there.end()) {
                                      continue;
@@ -171,13 +171,14 @@ class Pause final : public ProcessFault {
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
-                                 const auto standing = substrate().stopped_in(node);
-                                 const auto all = running_program(substrate().processes_in(node), request().program);
+                                 const auto standing = substrate().processes().stopped_in(node);
+                                 const auto all =
+                                     running_program(substrate().processes().processes_in(node), request().program);
                                  if (!all.empty() && standing.size() == all.size()) return {};
                                  return fail(ErrorKind::kSystem, "{} of {} stand still", standing.size(), all.size());
                                }));
       proof += fmt::format("{}{}: {} stopped", proof.empty() ? "" : "; ", node,
-                           fmt::join(substrate().stopped_in(node), ", "));
+                           fmt::join(substrate().processes().stopped_in(node), ", "));
     }
     return proof;
   }
@@ -188,8 +189,8 @@ class Pause final : public ProcessFault {
   Result<void> send(int number) {
     const std::string& program = request().program;
     for (const std::string& node : request().targets) {
-      CHAMBER_CHECK(program.empty() ? substrate().signal_all(node, number)
-                                    : substrate().signal_program(node, program, number));
+      CHAMBER_CHECK(program.empty() ? substrate().processes().signal_all(node, number)
+                                    : substrate().processes().signal_program(node, program, number));
     }
     return {};
   }
@@ -221,7 +222,7 @@ class LosePower final : public ProcessFault {
     std::string proof;
     for (std::size_t i = 0; i < request().targets.size(); ++i) {
       const std::string& node = request().targets[i];
-      const auto left = substrate().processes_in(node);
+      const auto left = substrate().processes().processes_in(node);
       if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
       proof += fmt::format("{}{}: {} gone, {}", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "),
                            numbers(losses_[i]));
@@ -251,11 +252,15 @@ class LosePower final : public ProcessFault {
  private:
   // Everywhere at once, before any disk is looked at.
   Result<void> cut_power() {
+    if (substrate().disks() == nullptr) {
+      return fail(ErrorKind::kHarness, "substrate {} can't cut the power of {}", substrate().name(),
+                  request().targets.front());
+    }
     CHAMBER_CHECK(part());
-    for (const std::string& node : request().targets) died_.push_back(substrate().processes_in(node));
-    for (const std::string& node : request().targets) CHAMBER_CHECK(substrate().signal_all(node, SIGKILL));
+    for (const std::string& node : request().targets) died_.push_back(substrate().processes().processes_in(node));
+    for (const std::string& node : request().targets) CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));
     for (const std::string& node : request().targets) {
-      losses_.push_back(CHAMBER_TRY(substrate().lose_power(node, request().survival)));
+      losses_.push_back(CHAMBER_TRY(substrate().disks()->lose_power(node, request().survival)));
     }
     return {};
   }
@@ -287,9 +292,9 @@ constexpr Duration kGrace = std::chrono::seconds(10);
 
 // Of a process that was asked to end: it has its time.
 Result<void> await_end(Substrate& substrate, const std::string& node, const std::string& process) {
-  if (substrate.wait_ended(node, process, Deadline::in(kGrace))) return {};
-  CHAMBER_CHECK(substrate.signal(node, process, SIGKILL));
-  return substrate.wait_ended(node, process, Deadline::in(kGrace));
+  if (substrate.processes().wait_ended(node, process, Deadline::in(kGrace))) return {};
+  CHAMBER_CHECK(substrate.processes().signal(node, process, SIGKILL));
+  return substrate.processes().wait_ended(node, process, Deadline::in(kGrace));
 }
 
 class Restart final : public ProcessFault {
@@ -302,10 +307,11 @@ class Restart final : public ProcessFault {
     CHAMBER_CHECK(remember_running());
     for (std::size_t i = 0; i < request().targets.size(); ++i) {
       const std::string& node = request().targets[i];
-      before_.push_back(substrate().processes_in(node));
-      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(substrate().signal(node, process, SIGTERM));
+      before_.push_back(substrate().processes().processes_in(node));
+      for (const std::string& process : ran_before()[i])
+        CHAMBER_CHECK(substrate().processes().signal(node, process, SIGTERM));
       for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate(), node, process));
-      CHAMBER_CHECK(substrate().signal_all(node, SIGKILL));  // what its processes left behind
+      CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));  // what its processes left behind
       CHAMBER_CHECK(start_again(substrate(), node, ran_before()[i]));
     }
     return {};
@@ -316,7 +322,7 @@ class Restart final : public ProcessFault {
     for (std::size_t i = 0; i < request().targets.size(); ++i) {
       const std::string& node = request().targets[i];
       if (i >= before_.size()) return fail(ErrorKind::kSystem, "{} was not restarted", node);
-      const auto after = substrate().processes_in(node);
+      const auto after = substrate().processes().processes_in(node);
       for (const std::string& process : before_[i]) {
         if (std::find(after.begin(), after.end(), process) != after.end()) {
           return fail(ErrorKind::kSystem, "{} still runs {}", node, process);
@@ -338,7 +344,7 @@ class Restart final : public ProcessFault {
 }  // namespace
 
 Result<void> end_process(Substrate& substrate, const std::string& node, const std::string& process) {
-  CHAMBER_CHECK(substrate.signal(node, process, SIGTERM));
+  CHAMBER_CHECK(substrate.processes().signal(node, process, SIGTERM));
   return await_end(substrate, node, process);
 }
 

@@ -92,16 +92,16 @@ class UpgradeFault final : public Fault {
   Result<void> stop(const std::string& node) {
     const std::string& process = servers_.at(node).name;
     if (!request_.upgrade.graceful) {
-      CHAMBER_CHECK(substrate_.signal_all(node, SIGKILL));
-      return substrate_.wait_ended(node, process, Deadline::in(kKilled));
+      CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
+      return substrate_.processes().wait_ended(node, process, Deadline::in(kKilled));
     }
     return end_process(substrate_, node, process);
   }
 
   Result<void> start(const std::string& node, const std::string& program) {
     const std::string& process = servers_.at(node).name;
-    CHAMBER_CHECK(substrate_.use_program(node, process, program));
-    CHAMBER_CHECK(substrate_.start(node, process));
+    CHAMBER_CHECK(substrate_.processes().use_program(node, process, program));
+    CHAMBER_CHECK(substrate_.processes().start(node, process));
     done_.insert(node);
     return {};
   }

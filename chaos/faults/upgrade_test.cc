@@ -67,7 +67,7 @@ TEST_F(UpgradeTest, WhatMustBeReadyIsSoBeforeTheFirstNodeStops) {
   const auto fault = *make_fault(request, substrate_);
   EXPECT_THAT(fault->apply().error().message(), HasSubstr("newer version"));
   EXPECT_EQ(substrate_.program_of("vault-0"), "/bin/vault");
-  EXPECT_EQ(substrate_.processes_in("vault-0").size(), 1U);
+  EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U);
 }
 
 TEST_F(UpgradeTest, StaysWithoutAnEnd) {
@@ -93,10 +93,10 @@ TEST_F(UpgradeTest, ANodeThatDoesNotComeBackHoldsUpTheOthers) {
   ASSERT_EQ(fault->findings().size(), 1U);
   EXPECT_FALSE(fault->findings()[0].held);
   EXPECT_THAT(fault->findings()[0].seen, HasSubstr("vault-1: it stays sealed"));
-  const auto untouched = substrate_.processes_in("vault-0");
+  const auto untouched = substrate_.processes().processes_in("vault-0");
   ASSERT_TRUE(fault->undo());
   EXPECT_EQ(substrate_.program_of("vault-1"), "/bin/vault");
-  EXPECT_EQ(substrate_.processes_in("vault-0"), untouched) << "it was started again for nothing";
+  EXPECT_EQ(substrate_.processes().processes_in("vault-0"), untouched) << "it was started again for nothing";
 }
 
 }  // namespace

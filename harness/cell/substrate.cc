@@ -19,28 +19,12 @@ std::vector<std::string> needs_of(const Substrate& substrate, std::string_view n
 std::optional<std::string> lacks(Substrate& substrate, std::string_view node, std::string_view process) {
   for (const std::string& file : needs_of(substrate, node, process)) {
     // Whether it is there is all that counts, so any error means "not yet".
-    if (!substrate.read_file(node, file)) return file;
+    if (!substrate.files().read_file(node, file)) return file;
   }
   return std::nullopt;
 }
 
 }  // namespace
-
-Result<PowerLoss> Substrate::lose_power(std::string_view node, const Survival&) {
-  return fail(ErrorKind::kHarness, "substrate {} can't cut the power of {}", name(), node);
-}
-
-Result<void> Substrate::use_program(std::string_view node, std::string_view process, const std::string&) {
-  return fail(ErrorKind::kHarness, "substrate {} can't exchange {} of {}", name(), process, node);
-}
-
-Result<void> Substrate::break_names(std::string_view node, NameTrouble, Duration) {
-  return fail(ErrorKind::kHarness, "substrate {} can't touch the names that {} knows", name(), node);
-}
-
-Result<void> Substrate::skew_clock(std::string_view node, const ClockSkew&, Duration) {
-  return fail(ErrorKind::kHarness, "{} can't tell {} another time", name(), node);
-}
 
 Result<std::string> Substrate::own_ip(std::string_view node) const {
   for (const NodeSpec& spec : nodes()) {
@@ -61,31 +45,31 @@ std::vector<std::string> running_processes(const Substrate& substrate, std::stri
   for (const NodeSpec& spec : substrate.nodes()) {
     if (spec.name != node) continue;
     for (const ProcessSpec& process : spec.processes) {
-      if (substrate.state(node, process.name).running) names.push_back(process.name);
+      if (substrate.processes().state(node, process.name).running) names.push_back(process.name);
     }
   }
   return names;
 }
 
 Result<void> ensure_running(Substrate& substrate, std::string_view node, std::string_view process) {
-  if (substrate.state(node, process).running) return {};
+  if (substrate.processes().state(node, process).running) return {};
   if (const auto file = lacks(substrate, node, process)) {
     return fail(ErrorKind::kUnavailable, "{} of {} needs /node/{}, which is not there yet", process, node, *file);
   }
-  return substrate.start(node, process);
+  return substrate.processes().start(node, process);
 }
 
 Result<void> start_again(Substrate& substrate, std::string_view node, const std::vector<std::string>& processes) {
   const std::vector<std::string> side_cars_first(processes.rbegin(), processes.rend());
   for (const std::string& process : side_cars_first) {
     if (lacks(substrate, node, process)) continue;
-    CHAMBER_CHECK(substrate.start(node, process));
+    CHAMBER_CHECK(substrate.processes().start(node, process));
   }
   return {};
 }
 
 Result<void> still_running(const Substrate& substrate, std::string_view node, std::string_view process) {
-  const ProcessState state = substrate.state(node, process);
+  const ProcessState state = substrate.processes().state(node, process);
   if (state.running) return {};
   if (!state.started) return fail(ErrorKind::kHarness, "{} of {} was never started", process, node);
   return fail(ErrorKind::kHarness, "{} of {} ended by itself ({}); its last lines:\n{}", process, node, state.ended_how,

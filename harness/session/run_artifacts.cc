@@ -138,7 +138,7 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
   std::size_t logs = 0;
   for (const NodeSpec& node : substrate.nodes()) {
     for (const std::string& path : node.logs) {
-      const auto text = substrate.read_file(node.name, path);
+      const auto text = substrate.files().read_file(node.name, path);
       if (!text && text.error().kind() == ErrorKind::kUnavailable) continue;  // never begun
       if (!text) return tl::unexpected(text.error());
       for (const std::string& name : finder.find_in(*text)) {

@@ -68,7 +68,7 @@ void DiskWatch::look() {
     const std::string folder = "/node/" + node.volumes.front().path;
     const ProcessSpec du{"du", {"/usr/bin/du", "--block-size=1", "--max-depth=2", folder}, {}};
     // Its exit code is 1 where a file went while it looked.
-    const auto said = substrate_.exec(node.name, du, "", Deadline::in(kAnswerOfDu));
+    const auto said = substrate_.commands().exec(node.name, du, "", Deadline::in(kAnswerOfDu));
     const DiskReading reading = said ? read_disk_use(said->output, folder) : DiskReading();
     if (reading.bytes == 0) {
       log::info("the disk of {} can't be looked at: {}", node.name, said ? said->output : said.error().message());

@@ -150,7 +150,7 @@ class Run {
       return part.workload->prepare(request_.stop, Deadline::in(kPrepare)).context("preparing");
     }));
     // What the bring-up wrote has been on the disks for long where the system is in use.
-    CHAMBER_CHECK(request_.platform.substrate().settle_disks());
+    if (Disks* const disks = request_.platform.substrate().disks()) CHAMBER_CHECK(disks->settle());
     recorder_ = CHAMBER_TRY(Recorder::create(request_.history_file));
     if (CHAMBER_TRY(commits_asynchronously(request_.platform))) {
       recorder_->event(EventKind::kNote, kAsynchronousCommits, "a failover can lose acknowledged commits");
@@ -230,7 +230,7 @@ class Run {
 
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
-    SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.processes(); });
+    SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); });
     RoleWatch roles(request_.platform, *recorder_, watched_roles(request_.platform, plan_));
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
     AlertWatch alerts(request_.platform, *recorder_);

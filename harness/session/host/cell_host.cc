@@ -312,7 +312,7 @@ class CellHost {
     for (const NodeSpec& spec : substrate_->nodes()) {
       json node{{"name", spec.name}, {"component", spec.component}, {"processes", json::array()}};
       for (const ProcessSpec& process : spec.processes) {
-        const ProcessState state = substrate_->state(spec.name, process.name);
+        const ProcessState state = substrate_->processes().state(spec.name, process.name);
         node["processes"].push_back({{"name", process.name},
                                      {"state", state.running   ? "running"
                                                : state.started ? state.ended_how
@@ -327,9 +327,9 @@ class CellHost {
   Result<json> exec(const Message& message) {
     if (message.descriptors.size() != 3) return fail(ErrorKind::kHarness, "exec needs three descriptors");
     const ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
-    const int code = CHAMBER_TRY(
-        substrate_->attach(message.body.at("node").get<std::string>(), process,
-                           {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
+    const int code = CHAMBER_TRY(substrate_->commands().exec_interactive(
+        message.body.at("node").get<std::string>(), process,
+        {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
     return json{{"done", true}, {"exit", code}};
   }
 
@@ -339,7 +339,8 @@ class CellHost {
     {
       std::vector<std::jthread> threads;
       for (std::size_t i = 0; i < outcomes.size(); ++i) {
-        threads.emplace_back([&, i] { outcomes[i] = substrate_->signal_all(substrate_->nodes()[i].name, SIGKILL); });
+        threads.emplace_back(
+            [&, i] { outcomes[i] = substrate_->processes().signal_all(substrate_->nodes()[i].name, SIGKILL); });
       }
     }
     for (Result<void>& outcome : outcomes) CHAMBER_CHECK(std::move(outcome));

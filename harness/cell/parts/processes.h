@@ -1,0 +1,69 @@
+// The parts of a substrate that reach into its nodes: their processes, their files, and commands run in them.
+// These base classes are what a substrate without the part has: they see nothing and refuse every change.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/base/clock.h"
+#include "harness/base/result.h"
+#include "harness/cell/node.h"
+
+namespace chamber {
+
+struct ProcessState {
+  bool started = false;   // ever
+  bool running = false;   // a paused process runs
+  bool planned = false;   // its end was asked for through this interface
+  std::string ended_how;  // "exit code 1", "signal 9 (Killed)"; empty while it runs
+};
+
+struct ExecResult {
+  int exit_code = 0;   // 128 + signal when it was killed
+  std::string output;  // standard output and error, in order, at most 1 MiB
+};
+
+class Processes {
+ public:
+  virtual ~Processes() = default;
+  virtual Result<void> start(std::string_view node, std::string_view process);
+  // The program that the process starts from now on: a path as nodes see it.
+  virtual Result<void> use_program(std::string_view node, std::string_view process, const std::string& program);
+  // To one process of a node, not to its children. A deadly signal marks the end as planned.
+  virtual Result<void> signal(std::string_view node, std::string_view process, int signal);
+  // To every process in the node, children and sidecars too. For SIGKILL it returns when none is left.
+  virtual Result<void> signal_all(std::string_view node, int signal);
+  // To every process in the node that runs this program, by the name that the kernel shows, so that a server dies under
+  // its supervisor. kUnavailable when nothing runs it.
+  virtual Result<void> signal_program(std::string_view node, std::string_view program, int signal);
+  virtual Result<void> wait_ended(std::string_view node, std::string_view process, Deadline deadline);
+  [[nodiscard]] virtual ProcessState state(std::string_view node, std::string_view process) const;
+  // IDs and names of every process in the node now, for proofs: {"412 vault", …}.
+  [[nodiscard]] virtual std::vector<std::string> processes_in(std::string_view node) const;
+  // Those of them that are paused (SIGSTOP).
+  [[nodiscard]] virtual std::vector<std::string> stopped_in(std::string_view node) const;
+};
+
+// Files under the node's folder.
+class Files {
+ public:
+  virtual ~Files() = default;
+  // Replaces the file atomically.
+  virtual Result<void> write_file(std::string_view node, const NodeFile& file);
+  [[nodiscard]] virtual Result<std::string> read_file(std::string_view node, std::string_view path) const;
+};
+
+class Commands {
+ public:
+  virtual ~Commands() = default;
+  // Runs a program in the node and waits for it. The environment is PATH, HOME=/node and what is given.
+  virtual Result<ExecResult> exec(std::string_view node, const ProcessSpec& process, std::string_view standard_input,
+                                  Deadline deadline);
+  // The same with the caller's own standard input, output and error. Returns the exit code.
+  virtual Result<int> exec_interactive(std::string_view node, const ProcessSpec& process,
+                                       const std::array<int, 3>& streams);
+};
+
+}  // namespace chamber
