@@ -90,7 +90,6 @@ std::vector<FaultKind> kinds_of_surroundings() {
                           .longest = seconds(15),
                           .aftermath = seconds(10),
                           .rough = 1,
-                          .components = {"vault", "postgres", "identity", "objectstore"},
                           .parameters = {{"by", "s", 5, 25}}}},
       {.name = kUpgrade, .about = "The nodes go on with another version of their server, and back at the end."}};
 }
@@ -155,12 +154,6 @@ const std::vector<FaultKind>& fault_kinds() {
   return kinds;
 }
 
-std::vector<FaultKind> fault_kinds_on(const SubstrateLimits& substrate) {
-  std::vector<FaultKind> possible = fault_kinds();
-  std::erase_if(possible, [&](const FaultKind& kind) { return substrate.no_faults.contains(kind.name); });
-  return possible;
-}
-
 Result<std::unique_ptr<Fault>> make_fault(const FaultRequest& request, Substrate& substrate) {
   const auto& kinds = fault_kinds();
   const auto kind = std::find_if(kinds.begin(), kinds.end(), [&](const auto& k) { return k.name == request.kind; });
@@ -171,7 +164,8 @@ Result<std::unique_ptr<Fault>> make_fault(const FaultRequest& request, Substrate
                 substrate.why_no_links());
   }
   if (kind->needs_links) return make_link_fault(request, substrate);
-  if (is_pod_fault(request.kind)) return make_pod_fault(request, substrate);
+  if (std::ranges::count(kinds_of_pods(), request.kind, &FaultKind::name) > 0)
+    return make_pod_fault(request, substrate);
   if (is_disk_fault(request.kind)) return make_disk_fault(request, substrate);
   if (request.kind == kBreakNames) return make_name_fault(request, substrate);
   if (request.kind == kLimitMemory) return make_memory_fault(request, substrate);

@@ -8,10 +8,13 @@ import re
 import subprocess
 import sys
 
+import component_names
 import layers
 import word_tables
 
 LONGEST_FILE = 500
+MOST_FILES = 42  # directly in one folder
+LARGE_FOLDERS = {"scenarios/failover": "its paths are the names of released scenarios"}
 MANUAL_INDEX = pathlib.Path("harness/docs/README.md")
 CODE = (".cc", ".h", ".go")
 
@@ -57,8 +60,9 @@ def mistakes_in(path: pathlib.Path) -> collections.abc.Iterator[str]:
     for number, line in enumerate(lines, 1):
         if "house:" in line:
             continue
-        if path.suffix in (".cc", ".h") and (mistake := layers.wrong_include(path, line)):
-            yield f"{path}:{number}: {mistake}"
+        for rule in (layers.wrong_include, component_names.wrong_name) if path.suffix in (".cc", ".h") else ():
+            if mistake := rule(path, line):
+                yield f"{path}:{number}: {mistake}"
         for cited in missing_files(comment[1]) if path.suffix in CODE and (comment := COMMENT.search(line)) else ():
             yield f"{path}:{number}: there is no {cited}"
         for pattern, suffixes, advice in LINE_RULES:
@@ -135,10 +139,17 @@ def mistakes_in_topics(pages: list[pathlib.Path], tables: dict[str, str]) -> col
             yield f"ci/word_tables.py: the table {name} appears {places[name]} times; put it on exactly one page"
 
 
+def crowded_folders(paths: list[pathlib.Path]) -> list[str]:
+    counts = collections.Counter(str(path.parent) for path in paths)
+    return [f"{folder}: {count} files; split it by job, so that it has at most {MOST_FILES}"
+            for folder, count in counts.items() if count > MOST_FILES and folder not in LARGE_FOLDERS]
+
+
 def main() -> None:
     names = subprocess.run(["git", "ls-files"], check=True, capture_output=True, text=True).stdout.split("\n")
     paths = [pathlib.Path(name) for name in names if name and not KEPT.match(name) and pathlib.Path(name).is_file()]
     found = [mistake for path in paths if is_text(path) and path.name != "house_rules.py" for mistake in mistakes_in(path)]
+    found += crowded_folders(paths)
     tables = word_tables.known_tables()
     pages = [path for path in paths if path.suffix == ".md"]
     found += [mistake for page in pages for mistake in mistakes_in_page(page, tables)]

@@ -1,2 +1,2 @@
-chamber_folder(chamber_matrix LINKS chamber_kubernetes chamber_words chamber_process HEAVY_TESTS)
+chamber_folder(chamber_matrix LINKS chamber_words chamber_process HEAVY_TESTS)
 chamber_data(*.yaml WITHOUT side-by-side)

@@ -1,4 +1,4 @@
-// Faults that only Kubernetes does: kPodFaults (harness/cell/substrates.h).
+// Faults that only Kubernetes does.
 #pragma once
 
 #include "chaos/fault.h"

@@ -91,15 +91,16 @@ function(_chamber_tests target label)
     DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
 endfunction()
 
-# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [HOT] [IN_CELL] [HEAVY_TESTS]) for the folder whose
+# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [HOT] [IN_CELL] [HEAVY_TESTS]) for the folder whose
 # CMakeLists.txt calls it. Subfolders belong to it, unless they have a CMakeLists.txt or a main.cc.
+# KNOWS lists the components that a component names without linking them. Only ci/component_names.py reads it.
 # HOT marks code that runs for every packet, disk call or recorded operation. A release build compiles it with -O2, and all
 # other code with -Og, which compiles much faster.
 # With HEAVY_TESTS its tests are optimised, too: what they compute takes longer than the compiler, and the linker
 # takes templates that a test and the library share from the test.
 # With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/local/in_cell.h).
 function(chamber_folder name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS;KNOWS")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cc)
   file(GLOB own_targets */CMakeLists.txt */main.cc)
   foreach(marker IN LISTS own_targets)

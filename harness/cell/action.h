@@ -1,5 +1,5 @@
-// What a scenario asks of a component that can't be done to just any node: stepping down, rekeying, rotating. A
-// component makes of it a Fault, so that an action has a start, an end, a proof and a place in the history like any
+// What a scenario asks of a component that can't be done to just any node: stepping down, rekeying, rotating. Its
+// definition makes of it a Fault, so that an action has a start, an end, a proof and a place in the history like any
 // harm.
 #pragma once
 

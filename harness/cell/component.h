@@ -1,18 +1,16 @@
-// One system under test in a cell: its nodes, how it is brought up, its roles now. Components are made by
-// fixtures/platform/platform.cc in the order of their needs and know those they need by reference.
+// One system under test in a cell: its nodes, its bring-up and its current roles. Its Definition
+// (fixtures/platform/definition.h) creates it.
 #pragma once
 
 #include <cstdint>
 #include <map>
-#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "harness/base/result.h"
 #include "harness/base/task_graph.h"
-#include "harness/cell/action.h"
-#include "harness/cell/fault.h"
 #include "harness/cell/node.h"
 
 namespace chamber {
@@ -32,6 +30,14 @@ struct EngineInfo {
   std::vector<std::string> nodes;
 };
 
+// When a component's TLS listeners are ready, and how they get a new certificate.
+struct Listeners {
+  std::string ready;  // the task after which they listen, or soon will
+  bool by_agent =
+      false;  // an agent in the node fetches it; otherwise the harness writes it and calls reload_certificate()
+  bool reads_once = false;  // the server loads a certificate only when it starts
+};
+
 class Component {
  public:
   virtual ~Component() = default;
@@ -47,8 +53,10 @@ class Component {
 
   // The names of the roles it can tell ("vault.leader") and the nodes that have one now, asked from the live system.
   // kUnavailable when the system can't tell. An empty list is an answer: nobody has it.
-  [[nodiscard]] virtual std::vector<std::string> roles() const = 0;
-  [[nodiscard]] virtual Result<std::vector<std::string>> resolve(std::string_view role) = 0;
+  [[nodiscard]] virtual std::vector<std::string> roles() const { return {}; }
+  [[nodiscard]] virtual Result<std::vector<std::string>> resolve(std::string_view role) {
+    return fail(ErrorKind::kInput, "{} has no role '{}'", name(), role);
+  }
 
   // What an operator does after a node was started again: a Vault node is sealed until it is given its shares. Returns
   // when the node does its work again.
@@ -68,16 +76,23 @@ class Component {
     return fail(ErrorKind::kInput, "{} of {} doesn't say its time", node, name());
   }
 
-  // Has the node's server show the certificate that now stands in its files (fixtures/node_tls.h) and do nothing else
-  // differently. kInput where there is no way but to start it again.
+  // Has the node's server show the certificate that now stands in its files (fixtures/platform/node_tls.h) and do
+  // nothing else differently. kInput where there is no way but to start it again.
   virtual Result<void> reload_certificate(const std::string& node) {
     return fail(ErrorKind::kInput, "{} takes up a certificate only when it starts", node);
   }
 
-  // What a scenario can ask of it besides the faults of any node (harness/cell/action.h). kInput for an unknown name.
-  virtual Result<std::unique_ptr<Fault>> action(const ActionRequest& request) {
-    return fail(ErrorKind::kInput, "{} has no action '{}'", name(), request.name);
-  }
+  // Nothing when its certificates stay those of the cell's authority.
+  [[nodiscard]] virtual std::optional<Listeners> listeners() const { return std::nullopt; }
+
+  // Runs once before an upgrade replaces the first node's server with `program`.
+  virtual Result<void> prepare_upgrade(const std::string& /*program*/, const TaskContext& /*task*/) { return {}; }
+
+  // Whether its live configuration acknowledges writes that a failover can lose, although the plan does not say so.
+  virtual Result<bool> commits_asynchronously(Deadline /*deadline*/) { return false; }
+
+  // Called after each successful bring-up.
+  virtual void brought_up() {}
 
   // Budgets from the live configuration: {"raft.election_budget", {seconds, how it came about}}.
   struct NamedBudget {
@@ -90,7 +105,17 @@ class Component {
   }
 
   // What the usual clients outside the cell need: VAULT_ADDR, PGHOST, …
-  [[nodiscard]] virtual Result<std::map<std::string, std::string>> environment() = 0;
+  [[nodiscard]] virtual Result<std::map<std::string, std::string>> environment() {
+    return std::map<std::string, std::string>{};
+  }
+};
+
+// A component that monitors the others.
+class AlertSource {
+ public:
+  virtual ~AlertSource() = default;
+  // The alerts that are firing, each with the nodes that it is about; "" where it is about none. One thread at a time.
+  [[nodiscard]] virtual Result<std::map<std::string, std::vector<std::string>>> alerts(Deadline deadline) = 0;
 };
 
 }  // namespace chamber

@@ -1,6 +1,5 @@
 #include "harness/cell/found.h"
 
-#include "harness/cell/stack.h"
 #include "harness/document/json_value.h"
 
 namespace chamber {
@@ -44,17 +43,6 @@ Shape<FoundLogin> login_shape() {
 }
 
 }  // namespace
-
-bool takes_place(const FoundComponent& found, const Stack& stack) {
-  if (!found.replaces_ours) return false;
-  if (found.component == "vault") return stack.vault > 0;
-  if (found.component == "identity" || (found.serves_identity && stack.identity > 0)) {
-    return stack.identity > 0 && !stack.vault_settings.issues_certificates();
-  }
-  if (found.component == "postgres") return stack.postgres > 0 && stack.identity == 0 && stack.vault == 0;
-  const bool for_backups = stack.vault_settings.backups || stack.postgres_settings.backups;
-  return stack.objectstore > 0 && !for_backups && !stack.vault_settings.issues_certificates();
-}
 
 const Shape<Clue>& clue_shape() {
   static const Shape<Clue> shape = Object<Clue>("a clue")

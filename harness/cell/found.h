@@ -49,19 +49,13 @@ struct FoundComponent {
   bool has_patroni = false;      // of postgres
   bool serves_identity = false;  // of postgres: it is their identity's database, and both are tested together
   double failover_s = 0;         // of postgres without Patroni: what the team says it takes; 0: nobody did
-  bool replaces_ours = false;    // where takes_place() says so; else ours is tested, and stands beside it
+  bool replaces_ours = false;    // where its Adoption says so; else ours is tested, and stands beside it
   // How many times as long as ours it takes by its configuration to replace a leader that was lost, and what says so.
   double slower = 1;
   std::string why_slower;
   std::vector<Clue> clues;           // how all this is known
   std::vector<std::string> missing;  // why it is not whole (yet): "vault/vault-2 waits: …"
 };
-
-struct Stack;
-
-// Whether a cell with this stack has it in place of ours. Our identity server, our Vault and our backups are set up
-// with a database and an object store that we made.
-[[nodiscard]] bool takes_place(const FoundComponent& found, const Stack& stack);
 
 [[nodiscard]] const document::Shape<Clue>& clue_shape();
 [[nodiscard]] const document::Shape<FoundComponent>& found_shape();

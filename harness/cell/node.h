@@ -71,6 +71,12 @@ struct FoundPod {
   [[nodiscard]] bool has_successors() const { return label.first != kGivenLabel; }
 };
 
+// A connection that a node opens. NetworkPolicies allow these and nothing else.
+struct Flow {
+  std::string to;    // a component; it may be the node's own, or one that the stack leaves out
+  std::string port;  // PortSpec::name
+};
+
 struct NodeSpec {
   std::string name;       // "vault-0"; resolves to the node's address from every node
   std::string component;  // "vault"
@@ -85,6 +91,7 @@ struct NodeSpec {
   std::vector<std::string> logs = {};  // files that its programs log into by themselves: "audit/audit.log"
   std::set<ApiUse> api_uses = {};
   std::optional<FoundPod> found = {};  // nothing of such a node is made, and its files are only read
+  std::vector<Flow> flows = {};
 };
 
 }  // namespace chamber

@@ -2,12 +2,15 @@
 // initial value is the default), what it may be and what it means. From that come the language, the schema, and the way
 // of a stack into its cell.
 //
-//   struct Settings { bool audited = true; static const SettingsTable<Settings>& table(); };
+//   struct Settings {
+//     static constexpr const char* kComponent = "vault";
+//     bool audited = true;
+//     static const SettingsTable<Settings>& table();
+//   };
 //   SettingsTable<Settings>().flag("audited", &Settings::audited, "Requests are written to an audit log.");
 #pragma once
 
 #include <functional>
-#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -15,12 +18,6 @@
 #include "harness/document/parameters.h"
 
 namespace chamber {
-
-// Flags, whole numbers, texts, and durations in nanoseconds.
-[[nodiscard]] nlohmann::json settings_json(const document::Parameters& settings);
-// kInput when one is missing or of another type.
-[[nodiscard]] Result<document::Parameters> settings_from_json(const nlohmann::json& text,
-                                                              const std::vector<document::ParameterSpec>& specs);
 
 template <typename T>
 class SettingsTable {
@@ -52,10 +49,10 @@ class SettingsTable {
 
   [[nodiscard]] const std::vector<document::ParameterSpec>& specs() const { return specs_; }
 
-  // kHarness when one is missing: then they were resolved with another vocabulary.
-  [[nodiscard]] Result<T> read(const document::Parameters& written) const {
+  // A setting that is missing keeps its default. The values have the types of specs(): the language has checked them.
+  [[nodiscard]] T read(const document::Parameters& written) const {
     T settings;
-    for (const auto& take : take_) CHAMBER_CHECK(take(settings, written));
+    for (const auto& take : take_) take(settings, written);
     return settings;
   }
 
@@ -76,14 +73,15 @@ class SettingsTable {
       }
     };
     spec.fallback = document::ParameterValue(value(T()));
-    take_.push_back([member, name = spec.name](T& settings, const document::Parameters& written) -> Result<void> {
-      const Value found = CHAMBER_TRY(written.get<Value>(name));
+    take_.push_back([member, name = spec.name](T& settings, const document::Parameters& written) {
+      const auto* const there = written.find(name);
+      if (there == nullptr) return;
+      const Value& found = std::get<Value>(there->value);
       if constexpr (std::is_same_v<Value, Duration>) {
         settings.*member = std::chrono::duration_cast<Member>(found);
       } else {
         settings.*member = static_cast<Member>(found);
       }
-      return {};
     });
     give_.push_back([value, name = spec.name](const T& settings, document::Parameters& written) {
       written.set(name, {document::ParameterValue(value(settings)), {}});
@@ -93,7 +91,7 @@ class SettingsTable {
   }
 
   std::vector<document::ParameterSpec> specs_;
-  std::vector<std::function<Result<void>(T&, const document::Parameters&)>> take_;
+  std::vector<std::function<void(T&, const document::Parameters&)>> take_;
   std::vector<std::function<void(const T&, document::Parameters&)>> give_;
 };
 

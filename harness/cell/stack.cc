@@ -2,58 +2,68 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "harness/document/json_value.h"
+
 namespace chamber {
+namespace {
 
 using nlohmann::json;
+
+json instance_json(const Instance& instance) {
+  json settings = json::object();
+  for (const auto& [name, value] : instance.settings.all()) {
+    settings[name] = document::write_json(document::typed_value_shape(), value.value);
+  }
+  json servers = json::array();
+  for (const ServerNeed& need : instance.servers)
+    servers.push_back({{"names", need.names}, {"stand_in", need.stand_in}});
+  return {{"nodes", instance.nodes}, {"engine", instance.engine}, {"settings", settings}, {"servers", servers}};
+}
+
+Result<Instance> instance_from(const json& text) {
+  Instance instance{.nodes = text.at("nodes"), .engine = text.at("engine")};
+  for (const auto& [name, value] : text.at("settings").items()) {
+    // A text may be the contents of a team's file, which is beyond what the language allows for a value.
+    if (value.contains("text")) {
+      instance.settings.set(name, {value.at("text").get<std::string>(), {}});
+    } else {
+      instance.settings.set(name, {CHAMBER_TRY(document::read_json(document::typed_value_shape(), value)), {}});
+    }
+  }
+  for (const json& need : text.at("servers")) instance.servers.push_back({need.at("names"), need.at("stand_in")});
+  return instance;
+}
+
+}  // namespace
+
+int Stack::nodes(std::string_view component) const {
+  const auto found = instances.find(component);
+  return found == instances.end() ? 0 : found->second.nodes;
+}
 
 std::string Stack::server(std::string_view name) const {
   const auto version = versions.find(name);
   return version == versions.end() ? std::string(name) : fmt::format("{}@{}", name, version->second);
 }
 
-Stack settled(Stack stack, bool has_store) {
-  std::string& store = stack.postgres_settings.store;
-  if (store == "auto") store = has_store ? "kubernetes" : "etcd";
-  if (store == "kubernetes") stack.dcs = 0;
-  return stack;
+std::vector<ServerNeed> Stack::servers() const {
+  std::vector<ServerNeed> all;
+  for (const auto& [name, instance] : instances) {
+    for (const ServerNeed& need : instance.servers) {
+      if (std::ranges::find(all, need) == all.end()) all.push_back(need);
+    }
+  }
+  return all;
 }
-
-namespace {
-
-template <typename T>
-json json_of(const T& settings) {
-  return settings_json(T::table().write(settings));
-}
-
-template <typename T>
-Result<void> take(const json& text, T& settings) {
-  settings = CHAMBER_TRY(T::table().read(CHAMBER_TRY(settings_from_json(text, T::table().specs()))));
-  return {};
-}
-
-}  // namespace
 
 json to_json(const Stack& stack) {
+  json instances = json::object();
+  for (const auto& [name, instance] : stack.instances) instances[name] = instance_json(instance);
   return {{"profile", stack.profile},
-          {"vault", stack.vault},
-          {"postgres", stack.postgres},
-          {"dcs", stack.dcs},
-          {"loadbalancer", stack.loadbalancer},
-          {"identity", stack.identity},
-          {"objectstore", stack.objectstore},
-          {"transit", stack.transit},
-          {"kms", stack.kms},
-          {"application", stack.application},
-          {"metrics", stack.metrics},
-          {"vault_settings", json_of(stack.vault_settings)},
-          {"postgres_settings", json_of(stack.postgres_settings)},
-          {"identity_settings", json_of(stack.identity_settings)},
-          {"loadbalancer_settings", json_of(stack.loadbalancer_settings)},
-          {"application_settings", json_of(stack.application_settings)},
-          {"metrics_settings", json_of(stack.metrics_settings)},
-          {"identity_engine", stack.identity_settings.engine},
+          {"instances", instances},
           {"versions", json::object_t(stack.versions.begin(), stack.versions.end())},
           {"kubernetes_nodes", stack.kubernetes_nodes},
           {"loses_power", stack.loses_power},
@@ -66,23 +76,8 @@ Result<Stack> stack_from_json(const json& text) {
   try {
     Stack stack;
     text.at("profile").get_to(stack.profile);
-    text.at("vault").get_to(stack.vault);
-    text.at("postgres").get_to(stack.postgres);
-    text.at("dcs").get_to(stack.dcs);
-    text.at("loadbalancer").get_to(stack.loadbalancer);
-    text.at("identity").get_to(stack.identity);
-    text.at("objectstore").get_to(stack.objectstore);
-    text.at("transit").get_to(stack.transit);
-    text.at("kms").get_to(stack.kms);
-    text.at("application").get_to(stack.application);
-    text.at("metrics").get_to(stack.metrics);
-    CHAMBER_CHECK(take(text.at("vault_settings"), stack.vault_settings));
-    CHAMBER_CHECK(take(text.at("postgres_settings"), stack.postgres_settings));
-    CHAMBER_CHECK(take(text.at("identity_settings"), stack.identity_settings));
-    CHAMBER_CHECK(take(text.at("loadbalancer_settings"), stack.loadbalancer_settings));
-    CHAMBER_CHECK(take(text.at("application_settings"), stack.application_settings));
-    CHAMBER_CHECK(take(text.at("metrics_settings"), stack.metrics_settings));
-    text.at("identity_engine").get_to(stack.identity_settings.engine);
+    for (const auto& [name, instance] : text.at("instances").items())
+      stack.instances[name] = CHAMBER_TRY(instance_from(instance));
     for (const auto& [server, version] : text.at("versions").items())
       stack.versions[server] = version.get<std::string>();
     text.at("kubernetes_nodes").get_to(stack.kubernetes_nodes);

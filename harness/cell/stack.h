@@ -1,5 +1,5 @@
-// A stack, resolved: which components, how many nodes, with what settings. Written by scenarios/language from what the
-// user wrote; read by fixtures/.
+// A resolved stack: its components by name, each with its node count and settings. scenarios/words/cell_stack.h makes
+// it from a scenario.
 #pragma once
 
 #include <functional>
@@ -8,36 +8,33 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "harness/base/result.h"
-#include "harness/cell/component_settings.h"
+#include "harness/document/parameters.h"
 
 namespace chamber {
 
-// A count of zero leaves the component out.
-struct Stack {
-  std::string profile;  // "production", "minimal", or "custom"
-  int vault = 0;
-  int postgres = 0;
-  int dcs = 0;
-  int loadbalancer = 0;
-  int identity = 0;
-  int objectstore = 0;
-  VaultSettings vault_settings;
-  PostgresSettings postgres_settings;
-  IdentitySettings identity_settings;
-  LoadBalancerSettings loadbalancer_settings;
-  // The servers that must have a version or be of a series ("15"): {"vault", "1.21.1"}. The others: any that will do.
-  std::map<std::string, std::string, std::less<>> versions;
-  int transit = 0;  // the Vault that unseals the others
-  int kms = 0;      // the key service that does
-  int application = 0;
-  ApplicationSettings application_settings = {};
-  int metrics = 0;
-  MetricsSettings metrics_settings = {};
+// Servers that run in one container, by their names in the catalogue of servers.
+struct ServerNeed {
+  std::vector<std::string> names;
+  std::string stand_in = {};  // a server that will do where the first cannot be had
 
-  // How the catalogue of servers knows it: "vault", or "vault@1.21.1" where the version is asked for.
-  [[nodiscard]] std::string server(std::string_view name) const;
+  [[nodiscard]] bool operator==(const ServerNeed&) const = default;
+};
+
+struct Instance {
+  int nodes = 1;
+  std::string engine = {};
+  document::Parameters settings = {};  // one that is missing has its default
+  std::vector<ServerNeed> servers = {};
+};
+
+struct Stack {
+  std::string profile = "custom";  // or "production", "minimal"
+  std::map<std::string, Instance, std::less<>> instances = {};
+  // The servers that must have a version or be of a series ("15"): {"vault", "1.21.1"}. The others: any that will do.
+  std::map<std::string, std::string, std::less<>> versions = {};
 
   // Where nodes are pods: how many Kubernetes nodes these are spread over. With one it is the control-plane node; with
   // more there is one of those beside them, without pods.
@@ -61,12 +58,21 @@ struct Stack {
     return found != broken.end() && found->second == how;
   }
 
-  [[nodiscard]] static Stack production() { return {"production", 3, 3, 3, 2, 2, 4, {}, {}, {}, {}, {}}; }
-  [[nodiscard]] static Stack minimal() { return {"minimal", 1, 1, 1, 1, 1, 1, {}, {}, {}, {}, {}}; }
-};
+  // 0 when the stack leaves the component out.
+  [[nodiscard]] int nodes(std::string_view component) const;
 
-// As it is on a substrate that may have a store for Patroni itself: the component dcs is left out where that is used.
-[[nodiscard]] Stack settled(Stack stack, bool has_store);
+  // T has a SettingsTable and names its component. The defaults when the stack leaves that out.
+  template <typename T>
+  [[nodiscard]] T settings() const {
+    const auto found = instances.find(T::kComponent);
+    return found == instances.end() ? T() : T::table().read(found->second.settings);
+  }
+
+  // How the catalogue of servers knows it: "vault", or "vault@1.21.1" where the version is asked for.
+  [[nodiscard]] std::string server(std::string_view name) const;
+  // Of all components, each once.
+  [[nodiscard]] std::vector<ServerNeed> servers() const;
+};
 
 // Both ways, without loss: how a stack gets into its cell.
 [[nodiscard]] nlohmann::json to_json(const Stack& stack);

@@ -1,42 +1,41 @@
 #include "harness/cell/substrates.h"
 
 #include <algorithm>
+#include <cctype>
+#include <filesystem>
 
 namespace chamber {
 
-bool is_pod_fault(std::string_view kind) {
-  return std::find(kPodFaults.begin(), kPodFaults.end(), kind) != kPodFaults.end();
+Capabilities SubstrateLimits::capabilities() const {
+  return [this](const Requirement& requirement) {
+    return has(requirement.capability) ? std::string() : lacks.at(requirement.capability);
+  };
 }
 
 const std::vector<SubstrateLimits>& substrates() {
-  const std::string no_pods = "nodes are no pods there; --on kind they are";
-  std::map<std::string, std::string> of_pods;
-  for (const char* const fault : kPodFaults) of_pods[fault] = no_pods;
-  const std::string keeps_writes =
-      "a pod's volume is a folder of the Kubernetes node, which keeps all that was written";
-  const std::string no_disks = "a pod's volume is a folder of the Kubernetes node, whose disk the whole cluster shares";
-  const std::string one_version = "the image of its pods has one version of each server";
+  using enum Capability;
   static const std::vector<SubstrateLimits> all{
-      {.name = kLocal, .no_faults = of_pods},
-      {.name = kKind,
-       .no_faults = {{"break_names", "pods are known by the cluster's DNS, which they share with Kubernetes itself"},
-                     {"limit_memory", "how much memory a pod has is for its manifest to say"},
-                     {"skew_clock", "the harness writes into no process of a Kubernetes node"},
-                     {"upgrade", one_version},
-                     {"postgres.upgrade", one_version},
-                     {"lose_power", keeps_writes},
-                     {"fill_disk", no_disks},
-                     {"stall_disk", no_disks},
-                     {"fail_disk", no_disks}},
-       .no_client_links = "the load shares its address with the Kubernetes node, whose own packets would be hurt too",
-       .has_store = true,
-       .no_backups = "the image of a PostgreSQL pod has no pgBackRest, and the pod may not talk to the object store"}};
+      {kLocal, {{kPods, "nodes are no pods there; --on kind they are"}}},
+      {kKind,
+       {{kDnsFaults, "pods are known by the cluster's DNS, which they share with Kubernetes itself"},
+        {kMemoryLimits, "how much memory a pod has is for its manifest to say"},
+        {kClockSkew, "the harness writes into no process of a Kubernetes node"},
+        {kUpgrades, "the image of its pods has one version of each server"},
+        {kPowerLoss, "a pod's volume is a folder of the Kubernetes node, which keeps all that was written"},
+        {kDiskFaults, "a pod's volume is a folder of the Kubernetes node, whose disk the whole cluster shares"},
+        {kClientLinks, "the load shares its address with the Kubernetes node, whose own packets would be hurt too"},
+        {kBackups, "the image of a PostgreSQL pod has no pgBackRest, and the pod may not talk to the object store"}}}};
   return all;
 }
 
-const SubstrateLimits* find_substrate(std::string_view name) {
-  const auto found =
-      std::find_if(substrates().begin(), substrates().end(), [&](const auto& s) { return s.name == name; });
+bool names_platform(std::string_view on) {
+  std::string extension = std::filesystem::path(on).extension().string();
+  std::ranges::transform(extension, extension.begin(), [](unsigned char c) { return std::tolower(c); });
+  return extension == ".yaml" || extension == ".yml";
+}
+
+const SubstrateLimits* find_substrate(std::string_view on) {
+  const auto found = std::ranges::find(substrates(), names_platform(on) ? kKind : on, &SubstrateLimits::name);
   return found == substrates().end() ? nullptr : &*found;
 }
 

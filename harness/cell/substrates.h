@@ -1,34 +1,32 @@
-// The substrates that there are, and what each can't do to a cell: asked before anything is made, so that a scenario
-// which can't be run as it is written is not run at all.
+// The substrates and the capabilities that each lacks. Both are known before anything is created, so a scenario that
+// cannot run as written is not started.
 #pragma once
 
-#include <array>
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "harness/cell/capability.h"
 
 namespace chamber {
 
 inline constexpr const char* kLocal = "local";
 inline constexpr const char* kKind = "kind";
 
-// The faults that are Kubernetes' own: only where nodes are pods.
-inline constexpr std::array kPodFaults{"delete_pod", "evict_pod", "cordon",         "drain",
-                                       "pause_node", "stop_node", "partition_node", "loss_node"};
-
-[[nodiscard]] bool is_pod_fault(std::string_view kind);
-
 struct SubstrateLimits {
   std::string name;
-  std::map<std::string, std::string> no_faults = {};  // kinds of faults (chaos/fault.h) that it can't do, and why not
-  std::string no_client_links = {};  // why links between nodes and the load can't be hurt; empty: they can
-  bool has_store = false;            // Patroni can keep its lock in the substrate itself
-  std::string no_backups = {};       // why PostgreSQL can't be backed up; empty: it can
+  std::map<Capability, std::string> lacks;  // with the reason
+
+  [[nodiscard]] bool has(Capability capability) const { return !lacks.contains(capability); }
+  [[nodiscard]] Capabilities capabilities() const;
 };
 
 [[nodiscard]] const std::vector<SubstrateLimits>& substrates();
-// Null when there is none of this name.
-[[nodiscard]] const SubstrateLimits* find_substrate(std::string_view name);
+
+// Whether a value of `--on` names a platform file instead of a substrate.
+[[nodiscard]] bool names_platform(std::string_view on);
+// The substrate for a value of `--on`, which is kind for a platform file. Null when there is none.
+[[nodiscard]] const SubstrateLimits* find_substrate(std::string_view on);
 
 }  // namespace chamber

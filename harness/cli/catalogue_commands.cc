@@ -32,13 +32,13 @@ namespace fs = std::filesystem;
 using nlohmann::json;
 
 Result<int> list_markdown(const language::Catalogue& catalogue) {
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   std::vector<language::Plan> plans;
   for (const auto& entry : catalogue.entries()) {
     const language::PlanRequest request{.file = entry.file, .scenarios = catalogue.folders()};
     plans.push_back(CHAMBER_TRY(language::make_plan(request, vocabulary)));
   }
-  std::fputs(language::markdown_table(plans).c_str(), stdout);
+  std::fputs(language::markdown_table(plans, language::standard_vocabulary()).c_str(), stdout);
   return 0;
 }
 
@@ -106,7 +106,7 @@ Result<std::string> schema_of(const std::string& name, const language::Vocabular
 }
 
 Result<int> describe(const DescribeOptions& options) {
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   if (!options.schema.empty()) {
     std::fputs(CHAMBER_TRY(schema_of(options.schema, vocabulary)).c_str(), stdout);
     return 0;

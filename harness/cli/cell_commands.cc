@@ -19,11 +19,13 @@
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
+#include "harness/session/named_stack.h"
 #include "harness/session/progress.h"
+#include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "scenarios/language/catalogue.h"
-#include "scenarios/language/cell_stack.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/words/cell_stack.h"
 
 namespace chamber {
 namespace {
@@ -64,14 +66,15 @@ Result<int> up(const UpOptions& options) {
     const StartCell request{.folder = options.out.empty() ? new_run_path(options.common.runs, "cell") : options.out,
                             .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),
                             .stop_timeout = timeouts.stop};
-    auto cell = CHAMBER_TRY(start_cell(options.on, request, stack, options.common.servers,
-                                       [&](const json& event) { progress.event(event); }));
+    const Target target = CHAMBER_TRY(Target::parse(options.on));
+    auto cell = CHAMBER_TRY(
+        target.start_cell(request, stack, options.common.servers, [&](const json& event) { progress.event(event); }));
     const json opened = CHAMBER_TRY(cell->open(stack, options.common.servers));
     CHAMBER_CHECK(write_whole(cell->folder().path() / "ca.pem", opened.at("ca").get<std::string>()));
     CHAMBER_CHECK(store_timeouts(timeouts, cell->folder().path()));
     const json result = CHAMBER_TRY(bring_up(cell->connection(), options, timeouts.start, progress));
     if (!options.attached) CHAMBER_CHECK(cell->detach());
-    if (substrate_for(options.on) == kKind) {
+    if (target.substrate().has(Capability::kPods)) {
       progress.line(fmt::format("kubectl --kubeconfig {} --namespace {} get pods",
                                 (cell->folder().path() / kind::kKubeconfig).string(), kubernetes::kNamespace));
     }

@@ -15,6 +15,7 @@
 #include "harness/session/machine_limits.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/progress.h"
+#include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
@@ -122,18 +123,18 @@ void report_omitted(const std::map<std::string, std::string>& reason_of_kind) {
 }
 
 Result<int> chaos(const ChaosOptions& options) {
-  CHAMBER_CHECK(require_substrate(options.on));
+  const Target target = CHAMBER_TRY(Target::parse(options.on));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
   ChaosPlanRequest request{.length = CHAMBER_TRY(duration_from(options.length, "--for")),
                            .seed = seed,
                            .profile = CHAMBER_TRY(chaos_profile_from(options.profile)),
                            .scenarios = CHAMBER_TRY(language::Catalogue::open()).folders(),
-                           .on = substrate_for(options.on),
+                           .on = target.substrate().name,
                            .overrides = options.overrides};
   if (!options.base.empty()) request.base = options.base;
   const Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
   ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
-  const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, limits_of_this_machine(request.on)));
+  const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, target.machine()));
   report_omitted(omitted);
   if (options.plan_only) {
     std::fputs(

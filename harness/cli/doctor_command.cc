@@ -10,6 +10,7 @@
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/kind/packets/packet_holder.h"
+#include "fixtures/registry/registry.h"
 #include "fixtures/servers/table.h"
 #include "harness/base/proc.h"
 #include "harness/cli/commands.h"
@@ -18,7 +19,8 @@
 #include "harness/process/start_diagnosis.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
-#include "harness/session/machine_limits.h"
+#include "harness/session/drivers/driver.h"
+#include "harness/session/named_stack.h"
 
 namespace chamber {
 namespace {
@@ -78,8 +80,8 @@ Diagnosis try_tap() {
           device_fix(kTun, "tun", why, runs_in_container())};
 }
 
-Diagnosis try_fault(const std::string& what, const char* fault_kind, const char* faults) {
-  const std::string why_not = why_machine_cannot(kLocal, fault_kind);
+Diagnosis try_fault(const std::string& what, Capability capability, const char* faults) {
+  const std::string why_not = machine_capabilities(local_driver())({capability});
   if (why_not.empty()) return {what, Health::kOk, fmt::format("{} can be injected", faults), ""};
   return diagnosis_from(what, Health::kLimited, fmt::format("scenarios with {} are not run: {}", faults, why_not));
 }
@@ -147,7 +149,10 @@ std::vector<Diagnosis> look_at_kind() {
       node ? fmt::format("Kubernetes {} in {}{}", node->kubernetes, node->image,
                          node->built ? "" : ", which the first run pulls")
            : "");
-  add("machine", kind::check_machine(Stack::production(), kind::read_machine(cache)),
+  const auto stack = stack_named("production");
+  add("machine",
+      stack ? kind::check_machine(settled(definitions(), *stack, true), kind::read_machine(cache))
+            : tl::unexpected(stack.error()),
       "enough memory, inotify instances and disk");
   add("links", kind::packets_can_be_held(), "packets can be held back, for the faults delay and thin");
   return findings;
@@ -165,9 +170,9 @@ int doctor_command(const CommonOptions& options, const std::string& on) {
   std::vector<Diagnosis> findings{try_namespaces(options),
                                   look_at_rights(),
                                   try_tap(),
-                                  try_fault("power loss", "lose_power", "disk faults"),
-                                  try_fault("memory limit", "limit_memory", "limit_memory"),
-                                  try_fault("clock skew", "skew_clock", "skew_clock"),
+                                  try_fault("power loss", Capability::kPowerLoss, "disk faults"),
+                                  try_fault("memory limit", Capability::kMemoryLimits, "limit_memory"),
+                                  try_fault("clock skew", Capability::kClockSkew, "skew_clock"),
                                   look_at_memory(),
                                   look_at_disk(options)};
   const auto catalogue = servers::Catalogue::open();

@@ -11,6 +11,7 @@
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
+#include "harness/session/target.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/words.h"
@@ -21,16 +22,16 @@ namespace {
 using nlohmann::json;
 
 // Scenarios by why they can't be run there; under "" those that can.
-Result<std::map<std::string, std::vector<std::string>>> by_reason(const TeamPlatform& platform) {
+Result<std::map<std::string, std::vector<std::string>>> by_reason(const Target& target, const TeamPlatform& platform) {
   std::map<std::string, std::vector<std::string>> all;
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Reader reader(vocabulary);
   for (const language::CatalogueEntry& entry : catalogue.entries()) {
     const std::string name = fmt::format("{}/{}", entry.family, entry.name);
     const auto plan = language::make_plan(CHAMBER_TRY(catalogue.request(name)), reader);
     if (!plan) continue;  // another command says what is wrong with it
-    std::string why_not = language::why_not_on(*find_substrate(kKind), *plan);
+    std::string why_not = language::why_not_on(target.substrate(), *plan, vocabulary);
     if (why_not.empty()) why_not = why_not_on(platform, *plan);
     all[why_not].push_back(*plan->name);
   }
@@ -50,11 +51,12 @@ void say(const char* what, const std::vector<Clue>& clues) {
 }
 
 Result<int> look(const CommonOptions& options, const std::string& on) {
-  CHAMBER_CHECK(require_substrate(on));
-  if (!kubernetes::names_platform(on)) return fail(ErrorKind::kInput, "doctor --on takes a platform file (NAME.yaml)");
+  const Target target = CHAMBER_TRY(Target::parse(on));
+  if (!target.platform()) return fail(ErrorKind::kInput, "doctor --on takes a platform file (NAME.yaml)");
   Progress progress(options.json ? ProgressStyle::kQuiet : default_progress_style());
-  auto cell = CHAMBER_TRY(start_cell(on, {.folder = new_run_path(options.runs, "doctor"), .keep_visible = {}}, Stack{},
-                                     options.servers, [&](const json& event) { progress.event(event); }));
+  auto cell =
+      CHAMBER_TRY(target.start_cell({.folder = new_run_path(options.runs, "doctor"), .keep_visible = {}}, Stack{},
+                                    options.servers, [&](const json& event) { progress.event(event); }));
   const TeamPlatform platform = *cell->platform();
   const std::filesystem::path folder = cell->folder().path();
   CHAMBER_CHECK(cell->close());
@@ -64,7 +66,7 @@ Result<int> look(const CommonOptions& options, const std::string& on) {
   for (const FoundComponent& component : platform.components) {
     found.insert(found.end(), component.clues.begin(), component.clues.end());
   }
-  const auto scenarios = CHAMBER_TRY(by_reason(platform));
+  const auto scenarios = CHAMBER_TRY(by_reason(target, platform));
   if (options.json) {
     const json all{{"found", clues_json(found)}, {"remarks", clues_json(platform.remarks)}, {"scenarios", scenarios}};
     std::puts(all.dump(2).c_str());

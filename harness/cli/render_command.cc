@@ -6,8 +6,10 @@
 #include "fixtures/kubernetes/render/describing_substrate.h"
 #include "fixtures/kubernetes/render/manifests.h"
 #include "fixtures/platform/platform.h"
+#include "fixtures/registry/registry.h"
 #include "harness/cli/commands.h"
-#include "harness/session/cells.h"
+#include "harness/session/named_stack.h"
+#include "harness/session/target.h"
 
 namespace chamber {
 namespace {
@@ -19,14 +21,14 @@ constexpr const char* kCell = "rendered";
 Result<std::vector<json>> objects_of(const Stack& stack) {
   const auto surroundings = servers::Surroundings::of_process();
   const auto images = CHAMBER_TRY(kind::ImageCatalogue::load(surroundings.cache));
-  CHAMBER_CHECK(require_images(stack, images));
+  CHAMBER_CHECK(require_images(settled(definitions(), stack, true), images));
   const auto substrate = kubernetes::make_describing_substrate();
   const PlatformOptions options{.cell_id = kCell,
                                 .stack = stack,
                                 .surroundings = surroundings,
                                 .server = [&](std::string_view name) { return images.server(name); },
                                 .ca_file = {}};
-  CHAMBER_TRY(Platform::create(options, *substrate));
+  CHAMBER_TRY(Platform::create(definitions(), options, *substrate));
   kubernetes::ManifestOptions manifests;
   manifests.cell_id = kCell;
   manifests.image_of = [&](const std::string& program) { return images.image_of(program); };
@@ -44,8 +46,9 @@ Result<std::vector<json>> objects_of(const Stack& stack) {
 }
 
 Result<int> render(const std::string& on, const std::string& name) {
-  CHAMBER_CHECK(require_substrate(on));
-  if (on != kKind) return fail(ErrorKind::kInput, "only --on kind has something to render");
+  const Target target = CHAMBER_TRY(Target::parse(on));
+  if (target.platform() || !target.substrate().has(Capability::kPods))
+    return fail(ErrorKind::kInput, "only --on kind has something to render");
   // JSON documents one after the other, which is YAML: `chamber render --on kind minimal | kubectl apply -f -`.
   for (const json& object : kubernetes::without_secrets(CHAMBER_TRY(objects_of(CHAMBER_TRY(stack_named(name)))))) {
     std::fputs(("---\n" + object.dump(2) + "\n").c_str(), stdout);

@@ -73,7 +73,7 @@ Result<int> results_of(const ResultsOptions& options, const std::string& questio
   Store store = CHAMBER_TRY(Store::open(place));
   if (question == "add") return add_all(store, options);
   if (question == "page") return page(store, options);
-  if (question == "metrics") {
+  if (question == "metrics") {  // house: a subcommand
     std::fputs(CHAMBER_TRY(store.open_metrics(options.filter)).c_str(), stdout);
     return 0;
   }

@@ -3,11 +3,8 @@
 #include <array>
 #include <set>
 
-#include "fixtures/kind/packets/packet_holder.h"
-#include "harness/cell/substrates.h"
-#include "harness/disk/disk.h"
-#include "harness/process/memory_group.h"
-#include "harness/process/skewed_clocks.h"
+#include "scenarios/language/where.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -20,55 +17,34 @@ struct FaultSetting {
 constexpr std::array kFaultSettings{FaultSetting{"can_lose_power", "lose_power"},
                                     FaultSetting{"can_limit_memory", "limit_memory"}};
 
-Result<void> probe_fault(std::string_view substrate, std::string_view fault) {
-  if (substrate == kKind) {
-    if (fault != "delay" && fault != "thin") return {};
-    Result<void> held = kind::packets_can_be_held();
-    // An ordinary user cannot probe this. The cell's host asks again, as root.
-    if (!held && held.error().kind() == ErrorKind::kUnavailable) return {};
-    return held;
-  }
-  if (fault == "skew_clock") return clocks_can_be_skewed();
-  if (fault == "limit_memory") return memory_groups_possible();
-  if (fault == "lose_power" || fault == "fill_disk" || fault == "stall_disk" || fault == "fail_disk") {
-    return disks_possible();
-  }
-  return {};
+std::string why_cannot_inject(const std::string& fault_kind, const Capabilities& limits) {
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(fault_kind);
+  return spec == nullptr ? "" : language::unmet_requirement(*spec, limits);
 }
 
 Result<bool> has_setting_on(const language::ResolvedComponent& component, const FaultSetting& setting) {
   return CHAMBER_TRY(component.settings.maybe<bool>(setting.name)).value_or(false);
 }
 
-std::map<std::string, std::string> impossible_kinds(const language::Plan& plan, const MachineLimits& limits) {
+std::map<std::string, std::string> impossible_kinds(const language::Plan& plan, const Capabilities& limits) {
   std::set<std::string> kinds;
   for (const language::FaultEntry& fault : plan.faults) kinds.insert(*fault.kind);
   std::map<std::string, std::string> reasons;
   for (const std::string& fault_kind : kinds) {
-    if (std::string why = limits(fault_kind); !why.empty()) reasons[fault_kind] = std::move(why);
+    if (std::string why = why_cannot_inject(fault_kind, limits); !why.empty()) reasons[fault_kind] = std::move(why);
   }
   return reasons;
 }
 
 }  // namespace
 
-std::string why_machine_cannot(std::string_view substrate, std::string_view fault_kind) {
-  const Result<void> possible = probe_fault(substrate, fault_kind);
-  return possible ? "" : possible.error().message();
-}
-
-MachineLimits limits_of_this_machine(const std::string& substrate) {
-  return [substrate](std::string_view fault_kind) { return why_machine_cannot(substrate, fault_kind); };
-}
-
-Result<std::string> why_machine_cannot_run(const language::Plan& plan, const MachineLimits& limits) {
-  if (const auto reasons = impossible_kinds(plan, limits); !reasons.empty()) {
-    return fmt::format("the fault {}: {}", reasons.begin()->first, reasons.begin()->second);
-  }
+Result<std::string> why_machine_cannot_run(const language::Plan& plan, const Capabilities& limits) {
+  if (std::string why = language::unmet_requirement(plan, language::standard_vocabulary(), limits); !why.empty())
+    return why;
   for (const language::ResolvedComponent& component : plan.stack.components) {
     for (const FaultSetting& setting : kFaultSettings) {
       if (!CHAMBER_TRY(has_setting_on(component, setting))) continue;
-      if (const std::string why = limits(setting.fault_kind); !why.empty()) {
+      if (const std::string why = why_cannot_inject(setting.fault_kind, limits); !why.empty()) {
         return fmt::format("{}; or use --set stack.{}.{}=false", why, component.name, setting.name);
       }
     }
@@ -76,7 +52,7 @@ Result<std::string> why_machine_cannot_run(const language::Plan& plan, const Mac
   return std::string();
 }
 
-Result<std::map<std::string, std::string>> omit_impossible_faults(ChaosPlan& chaos, const MachineLimits& limits) {
+Result<std::map<std::string, std::string>> omit_impossible_faults(ChaosPlan& chaos, const Capabilities& limits) {
   auto reasons = impossible_kinds(chaos.plan, limits);
   std::erase_if(chaos.plan.faults, [&](const language::FaultEntry& fault) { return reasons.contains(*fault.kind); });
   std::erase_if(chaos.schedule.faults, [&](const DrawnFault& fault) { return reasons.contains(fault.kind); });
@@ -88,7 +64,7 @@ Result<std::map<std::string, std::string>> omit_impossible_faults(ChaosPlan& cha
   for (language::ResolvedComponent& component : chaos.plan.stack.components) {
     for (const FaultSetting& setting : kFaultSettings) {
       if (!CHAMBER_TRY(has_setting_on(component, setting))) continue;
-      const std::string why = limits(setting.fault_kind);
+      const std::string why = why_cannot_inject(setting.fault_kind, limits);
       if (why.empty()) continue;
       component.settings.set(setting.name, {false, document::Source::said("not possible on this machine")});
       reasons.try_emplace(setting.fault_kind, why);

@@ -2,30 +2,22 @@
 // anything starts, by `chamber run`, `chamber chaos`, matrices and `chamber doctor`.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
-#include <string_view>
 
 #include "harness/base/result.h"
+#include "harness/cell/capability.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/runner/chaos_plan.h"
 
 namespace chamber {
 
-// Why this machine cannot inject faults of this kind on the substrate, with the fix if there is one. Empty: it can.
-[[nodiscard]] std::string why_machine_cannot(std::string_view substrate, std::string_view fault_kind);
-
-// The same as a value, so that tests can describe other machines.
-using MachineLimits = std::function<std::string(std::string_view fault_kind)>;
-[[nodiscard]] MachineLimits limits_of_this_machine(const std::string& substrate);
-
 // Why the plan cannot run: for one of its faults, or for a stack setting that prepares for one. Empty: it can.
-[[nodiscard]] Result<std::string> why_machine_cannot_run(const language::Plan& plan, const MachineLimits& limits);
+[[nodiscard]] Result<std::string> why_machine_cannot_run(const language::Plan& plan, const Capabilities& limits);
 
 // Removes the faults that the machine cannot inject, and turns off the stack settings that prepare for them. The other
 // faults keep their times and targets, so a seed means the same schedule on every machine. Returns the reason for each
 // kind that was removed. An error when no fault remains.
-Result<std::map<std::string, std::string>> omit_impossible_faults(ChaosPlan& chaos, const MachineLimits& limits);
+Result<std::map<std::string, std::string>> omit_impossible_faults(ChaosPlan& chaos, const Capabilities& limits);
 
 }  // namespace chamber

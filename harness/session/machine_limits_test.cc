@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/language/cell_stack.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -16,12 +16,12 @@ ChaosPlan half_an_hour_of_chaos() {
       .value();
 }
 
-std::string limits_of_arm64(std::string_view fault_kind) {
-  return fault_kind == "skew_clock" ? "not x86-64" : "";
+std::string limits_of_arm64(const Requirement& needed) {
+  return needed.capability == Capability::kClockSkew ? "not x86-64" : "";
 }
 
-std::string limits_without_fuse(std::string_view fault_kind) {
-  return fault_kind == "lose_power" || fault_kind.ends_with("_disk") ? "no FUSE" : "";
+std::string limits_without_fuse(const Requirement& needed) {
+  return needed.capability == Capability::kPowerLoss || needed.capability == Capability::kDiskFaults ? "no FUSE" : "";
 }
 
 TEST(MachineLimits, NameTheFaultOrTheSettingThatCannotRun) {
@@ -55,7 +55,8 @@ TEST(MachineLimits, ChaosWithoutFuseReplaysWithoutDisks) {
 
 TEST(MachineLimits, ChaosWithNoFaultLeftIsNotRun) {
   ChaosPlan chaos = half_an_hour_of_chaos();
-  const auto omitted = omit_impossible_faults(chaos, [](std::string_view) { return std::string("never"); });
+  std::erase_if(chaos.plan.faults, [](const language::FaultEntry& fault) { return *fault.kind != "lose_power"; });
+  const auto omitted = omit_impossible_faults(chaos, limits_without_fuse);
   ASSERT_FALSE(omitted);
   EXPECT_THAT(omitted.error().message(), testing::StartsWith("not run: "));
 }

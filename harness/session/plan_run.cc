@@ -16,13 +16,14 @@
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/run_artifacts.h"
+#include "harness/session/target.h"
 #include "harness/session/wire_format.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
-#include "scenarios/language/cell_stack.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/runner/stretch.h"
+#include "scenarios/words/cell_stack.h"
 
 namespace chamber {
 
@@ -130,17 +131,17 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   PlanRun run = asked;
   language::Plan& plan = run.plan;
   const Stack stack = CHAMBER_TRY(language::cell_stack(plan));
-  CHAMBER_CHECK(require_possible(run.on, plan));
+  const Target target = CHAMBER_TRY(Target::parse(run.on));
+  CHAMBER_CHECK(target.require_possible(plan));
   const fs::path folder = run.out.empty() ? new_run_path(run.common.runs, *plan.name) : run.out;
   const std::string started = wall_time_utc();
   const std::string until = run.until.empty() ? "applications" : run.until;
   CHAMBER_CHECK(check_phase(until));
   const auto on_event = [&](const json& event) { progress.event(event); };
-  auto cell = CHAMBER_TRY(start_cell(run.on,
-                                     {.folder = folder,
-                                      .keep_visible = CHAMBER_TRY(visible_paths(run.common.servers)),
-                                      .stop_timeout = *plan.timeouts.stop},
-                                     stack, run.common.servers, on_event));
+  auto cell = CHAMBER_TRY(target.start_cell({.folder = folder,
+                                             .keep_visible = CHAMBER_TRY(visible_paths(run.common.servers)),
+                                             .stop_timeout = *plan.timeouts.stop},
+                                            stack, run.common.servers, on_event));
   const fs::path run_folder = cell->folder().path();
   const Result<void> ran = [&]() -> Result<void> {
     if (cell->platform() != nullptr) CHAMBER_CHECK(adapt_to(*cell->platform(), run, progress));

@@ -1,7 +1,7 @@
 #include "matrix/plan/fitting.h"
 
-#include "scenarios/language/cell_stack.h"
 #include "scenarios/language/where.h"
+#include "scenarios/words/cell_stack.h"
 
 namespace chamber::matrix {
 namespace {
@@ -70,7 +70,7 @@ Result<Fitted> Fitter::fitted(const std::string& environment, const std::string&
     fitted.cannot = without_place(stack.error().message());
   }
   for (const SubstrateLimits& substrate : substrates()) {
-    std::string why = language::why_not_on(substrate, *plan);
+    std::string why = language::why_not_on(substrate, *plan, sources_.vocabulary);
     if (!why.empty()) fitted.not_on[substrate.name] = std::move(why);
   }
   request.variant = language::Variant::kBroken;

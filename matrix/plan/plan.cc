@@ -6,7 +6,6 @@
 #include <numeric>
 #include <set>
 
-#include "fixtures/kubernetes/platform_file.h"
 #include "harness/base/random.h"
 #include "harness/cell/substrates.h"
 #include "harness/document/parse.h"
@@ -155,7 +154,7 @@ class Planner {
       for (std::size_t s = 0; s < axes_[scenario_axis].values.size(); ++s) {
         const auto& not_on =
             fitted_.at({static_cast<int>(environment), static_cast<int>(configuration), static_cast<int>(s)}).not_on;
-        const auto why = not_on.find(kubernetes::names_platform(substrate) ? kKind : substrate);
+        const auto why = not_on.find(find_substrate(substrate)->name);
         if (why != not_on.end()) mark(by_reason[fmt::format("not on {}: {}", substrate, why->second)], s);
       }
       for (auto& [reason, hit] : by_reason) {
@@ -172,7 +171,7 @@ class Planner {
       Rule rule{{std::vector<std::vector<bool>>(axes_.size())}, "does not fit: there is no Kubernetes on local"};
       for (const std::string& value : axes_[v].values) rule.pattern.values[v].push_back(value != kPinned);
       for (const std::string& value : axes_[substrate_axis].values) {
-        rule.pattern.values[substrate_axis].push_back(value == kLocal);
+        rule.pattern.values[substrate_axis].push_back(!find_substrate(value)->has(Capability::kPods));
       }
       rules_.push_back(std::move(rule));
     }
@@ -309,12 +308,12 @@ class Planner {
 
   static void apply_axis(const std::string& name, const std::string& value, const Fitted& fitted, Case& test) {
     if (name == kSystem && value == kBroken) test.arguments.emplace_back("--broken");
-    if (name == "substrate" && value != "local") {
+    if (name == "substrate" && find_substrate(value)->has(Capability::kPods)) {
       test.arguments.insert(test.arguments.end(), {"--on", value});
       test.estimate.seconds += kKindSeconds;
       test.estimate.memory_mib += kKindMemoryMib;
       test.limit_s += kKindLimitSeconds;
-      if (kubernetes::names_platform(value)) test.limit_s += kMostStretch * fitted.load_s;
+      if (names_platform(value)) test.limit_s += kMostStretch * fitted.load_s;
     }
     if (name == "phase" && value != kComplete) {
       test.arguments.insert(test.arguments.end(), {"--until", value});

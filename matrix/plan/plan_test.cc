@@ -284,7 +284,7 @@ TEST_F(MatrixPlan, KnowsWhatItsScenariosSay) {
   append("# a remark\n");
   EXPECT_EQ(good(matrix).digest(), before.digest()) << "a remark asks for nothing";
 
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Catalogue catalogue = language::Catalogue::open(folder_).value();
   const ScenarioDigests digests(catalogue, vocabulary);
   const Case& steady = test(before, "production.minimal.local.complete.steady");

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "fixtures/kubernetes/platform_file.h"
+#include "harness/cell/substrates.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::matrix {
 namespace {
@@ -59,7 +60,10 @@ int Axis::index_of(std::string_view value) const {
 }
 
 VersionSetting versioned_by(const std::string& name) {
-  return name == "patroni" ? VersionSetting{"postgres", "patroni"} : VersionSetting{name, "version"};
+  for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
+    if (std::ranges::count(component.version_settings, name) > 0) return {component.name, name};
+  }
+  return {name, "version"};
 }
 
 std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources, Mistakes& mistakes) {
@@ -69,11 +73,12 @@ std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
                               "environment", mistakes));
   axes.push_back(known_values("configuration", matrix.axes.configuration, keys_of(sources.environments.configurations),
                               "configuration", mistakes));
-  std::vector<std::string> substrates{"local", "kind"};
+  std::vector<std::string> places;
+  for (const SubstrateLimits& substrate : substrates()) places.push_back(substrate.name);
   for (const Located<std::string>& value : matrix.axes.substrate) {
-    if (kubernetes::names_platform(*value)) substrates.push_back(*value);
+    if (names_platform(*value)) places.push_back(*value);
   }
-  axes.push_back(known_values("substrate", matrix.axes.substrate, substrates, "substrate", mistakes));
+  axes.push_back(known_values("substrate", matrix.axes.substrate, places, "substrate", mistakes));
   for (const auto& [component, versions] : matrix.axes.versions) {
     Axis axis{"version." + component, {}};
     if (component != "kubernetes" && sources.vocabulary.component(versioned_by(component).component) == nullptr) {

@@ -13,9 +13,6 @@ namespace {
 
 using KnownDefect = RunRecord::KnownDefect;
 
-// The Vault that only unseals the one under test.
-constexpr std::string_view kTransitComponent = "transit";
-
 std::vector<std::string> split_at(std::string_view text, std::string_view separator) {
   std::vector<std::string> parts;
   for (std::size_t at = text.find(separator); at != std::string_view::npos; at = text.find(separator)) {
@@ -26,18 +23,19 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
   return parts;
 }
 
-// An engine may consist of several servers: "postgresql+patroni" has the version "15.20 + 3.1.2".
+// An engine may consist of several servers: "postgresql+patroni" has the version "15.20 + 3.1.2". The last engine
+// counts, because a server that only supports another of its kind is created before it.
 std::string version_of_server(const std::string& server, const std::vector<RunRecord::Engine>& engines) {
+  std::string version;
   for (const RunRecord::Engine& engine : engines) {
-    if (engine.component == kTransitComponent) continue;
     const std::string name = engine.engine.substr(0, engine.engine.find(" (broken: "));
     const std::vector<std::string> names = split_at(name, "+");
     const std::vector<std::string> versions = split_at(engine.version, " + ");
     for (std::size_t i = 0; i < std::min(names.size(), versions.size()); ++i) {
-      if (names[i] == server) return versions[i];
+      if (names[i] == server) version = versions[i];
     }
   }
-  return "";
+  return version;
 }
 
 bool explains(const KnownDefect& defect, const CheckResult& result) {

@@ -159,7 +159,7 @@ TEST(Scenarios, StandInTheTableOfTheDocumentation) {
     ASSERT_TRUE(plan.ok()) << plan.error().message();
     plans.push_back(*std::move(plan));
   }
-  const std::string table = markdown_table(plans);
+  const std::string table = markdown_table(plans, standard_vocabulary());
   std::ifstream file(kFile);
   std::string text{std::istreambuf_iterator<char>(file), {}};
   const auto begin = text.find(kBegin);

@@ -151,10 +151,10 @@ std::string budgets_of(const Plan& plan) {
   return budgets.empty() ? "–" : fmt::format("{}", fmt::join(budgets, ", "));
 }
 
-std::string substrates_of(const Plan& plan) {
+std::string substrates_of(const Plan& plan, const Vocabulary& vocabulary) {
   std::vector<std::string> names;
   for (const SubstrateLimits& substrate : substrates()) {
-    if (why_not_on(substrate, plan).empty()) names.push_back(substrate.name);
+    if (why_not_on(substrate, plan, vocabulary).empty()) names.push_back(substrate.name);
   }
   return fmt::format("{}", fmt::join(names, ", "));
 }
@@ -192,13 +192,13 @@ Result<std::vector<Word>> words_of(const Vocabulary& vocabulary, std::string_vie
               kind);
 }
 
-std::string markdown_table(const std::vector<Plan>& plans) {
+std::string markdown_table(const std::vector<Plan>& plans, const Vocabulary& vocabulary) {
   std::string text =
       "| scenario | promise | fault | budget | substrates | load |\n"
       "|---|---|---|---|---|---|\n";
   for (const Plan& plan : plans) {
     text += fmt::format("| `{}/{}` | {} | {} | {} | {} | {} |\n", plan.family, *plan.name, cell(*plan.about),
-                        cell(faults_of(plan)), cell(budgets_of(plan)), substrates_of(plan),
+                        cell(faults_of(plan)), cell(budgets_of(plan)), substrates_of(plan, vocabulary),
                         document::to_text(*plan.duration));
   }
   return text;

@@ -25,6 +25,6 @@ struct Word {
 
 // The table of all scenarios in Markdown: promise, faults, budgets and where they come from, checks, substrates, length
 // of the load.
-[[nodiscard]] std::string markdown_table(const std::vector<Plan>& plans);
+[[nodiscard]] std::string markdown_table(const std::vector<Plan>& plans, const Vocabulary& vocabulary);
 
 }  // namespace chamber::language

@@ -11,7 +11,7 @@ namespace {
 using testing::HasSubstr;
 
 TEST(Explain, ToldOfEveryKindOfPart) {
-  const Vocabulary vocabulary = standard_vocabulary();
+  const Vocabulary& vocabulary = standard_vocabulary();
   EXPECT_THAT(*explain_part(vocabulary, "vault.rekey"), HasSubstr("action vault.rekey"));
   EXPECT_THAT(*explain_part(vocabulary, "vault.rekey"), HasSubstr("threshold"));
   EXPECT_THAT(*explain_part(vocabulary, "vault.rekey"),
@@ -32,7 +32,7 @@ TEST(Explain, NearNamesAreToldOfOneThatIsNone) {
 }
 
 TEST(Explain, EveryWordStandsInTheListOfItsKind) {
-  const Vocabulary vocabulary = standard_vocabulary();
+  const Vocabulary& vocabulary = standard_vocabulary();
   std::size_t listed = 0;
   for (const char* kind : {"workloads", "faults", "checks", "components", "targets", "budgets"}) {
     const auto words = words_of(vocabulary, kind);

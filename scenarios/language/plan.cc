@@ -241,7 +241,7 @@ void visit_settings(P& plan, const Visit& visit) {
   }
 }
 
-Result<std::string> text_of(const PlanRequest& request) {
+Result<std::string> requested_text(const PlanRequest& request) {
   if (request.text) return *request.text;
   return document::read_text(request.file);
 }
@@ -272,11 +272,11 @@ ScenarioFile file_of(const PlanRequest& request) {
 }  // namespace
 
 Result<ResolvedStack> stack_of(const PlanRequest& request, const Vocabulary& vocabulary) {
-  return read_stack(CHAMBER_TRY(text_of(request)), file_of(request), request.overrides, vocabulary);
+  return read_stack(CHAMBER_TRY(requested_text(request)), file_of(request), request.overrides, vocabulary);
 }
 
 Result<ReadScenario> read_scenario(const PlanRequest& request, const Reader& reader) {
-  return reader.read(CHAMBER_TRY(text_of(request)), file_of(request), request.overrides, request.variant);
+  return reader.read(CHAMBER_TRY(requested_text(request)), file_of(request), request.overrides, request.variant);
 }
 
 Result<Plan> make_plan(const PlanRequest& request, const Vocabulary& vocabulary) {

@@ -256,7 +256,7 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary) {
       .required("checks", &Scenario::checks,
                 document::list_of(check_shape(vocabulary), "a list of checks", 1, kMostEntries), "What must hold.")
       .optional("broken", &Scenario::broken,
-                document::one_of("a way to break the harness", breakage_choices(kHarnessComponent)),
+                document::one_of("a way to break the harness", breakage_choices(harness_breakages())),
                 "How the harness itself misbehaves, to prove that it is noticed.")
       .optional("seed", &Scenario::seed, document::seed_number(),
                 "For all that is drawn at random; a new one for each run when left out.")

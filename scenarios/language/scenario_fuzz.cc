@@ -9,7 +9,7 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace chamber::language;
-  static const Vocabulary vocabulary = standard_vocabulary();
+  static const Vocabulary& vocabulary = standard_vocabulary();
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   const ScenarioFile file = {.shown = "fuzz.yaml", .name = "", .family = "fuzz"};
   const auto scenario = read_scenario(bytes, file, {"stack.vault.performance_multiplier=2"}, vocabulary);

@@ -17,7 +17,7 @@ struct Outcome {
 };
 
 Outcome resolve(std::string_view text) {
-  const Vocabulary vocabulary = standard_vocabulary();
+  const Vocabulary& vocabulary = standard_vocabulary();
   document::Mistakes mistakes;
   const auto node = document::parse(text, "a", mistakes);
   std::optional<StackEntry> entry;

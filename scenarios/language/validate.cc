@@ -70,8 +70,10 @@ class Validation {
   }
 
   void known_defects() {
-    const std::vector<std::string> servers = {"vault",   "postgresql", "patroni", "pgbackrest",
-                                              "haproxy", "etcd",       "minio",   "zitadel"};
+    std::vector<std::string> servers;
+    for (const ComponentSpec& component : vocabulary_.components) {
+      servers.insert(servers.end(), component.servers.begin(), component.servers.end());
+    }
     for (const KnownDefect& defect : scenario_.known_defects) {
       if (std::ranges::find(servers, *defect.server) == servers.end()) {
         mistakes_.add(defect.server.source, fmt::format("there is no server {}; use one of {}", quote(*defect.server),

@@ -7,7 +7,6 @@
 #include <limits>
 #include <set>
 
-#include "fixtures/broken/breakages.h"
 #include "harness/cell/target_list.h"
 
 namespace chamber::language {
@@ -138,11 +137,9 @@ Shape<std::string> target_shape(const Vocabulary& vocabulary) {
                                        {"a target", Json{{"anyOf", {single.schema(), list_schema}}}, read, write});
 }
 
-std::vector<document::Named> breakage_choices(std::string_view component) {
+std::vector<document::Named> breakage_choices(const std::vector<Breakage>& breakages) {
   std::vector<Named> choices = {{std::string(kNotBroken), "It is the real thing."}};
-  for (const Breakage& breakage : breakages()) {
-    if (breakage.component == component) choices.push_back({breakage.name, breakage.doc});
-  }
+  for (const Breakage& breakage : breakages) choices.push_back({breakage.name, breakage.doc});
   return choices;
 }
 

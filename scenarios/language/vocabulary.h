@@ -10,7 +10,10 @@
 #include <string_view>
 #include <vector>
 
+#include "fixtures/broken/breakages.h"
+#include "harness/cell/capability.h"
 #include "harness/document/parameters.h"
+#include "scenarios/language/workload_model.h"
 
 namespace chamber::language {
 
@@ -32,6 +35,19 @@ struct ConditionalNeed {
   std::string component;
 };
 
+// A capability that is required when a setting has a value.
+struct ConditionalRequirement {
+  std::string setting;
+  std::string value;
+  Capability capability;
+};
+
+// A needed component whose job Kubernetes does itself when a setting has a value. The cell then leaves it out.
+struct ReplacedOnPods {
+  ConditionalNeed when;
+  std::string why;  // completes "the fault X is of COMPONENT, and "
+};
+
 struct ComponentSpec {
   std::string name;
   std::string doc;
@@ -48,14 +64,23 @@ struct ComponentSpec {
   std::vector<ParameterSpec> settings = {};
   // What must hold between settings; an empty text when it does, otherwise what is wrong.
   std::function<std::string(const ResolvedComponent&)> rule = {};
+  std::vector<Requirement> requirements = {};
+  std::vector<ConditionalRequirement> requires_when = {};
+  std::optional<ReplacedOnPods> replaced_on_pods = {};
+  std::vector<std::string> servers = {};           // that `known_defects` can name
+  std::vector<std::string> version_settings = {};  // settings that give the version of the server of the same name
+  std::string upgraded_server = {};                // the server that the fault `upgrade` replaces; empty: none
+  bool tells_time = false;                         // Component::time_of() works, which proves clock skew
+  bool monitors = false;                           // it is an AlertSource and watches all the others
 };
 
 struct TargetSpec {
   std::string name;       // "vault.leader"
   std::string component;  // "vault"
   std::string doc;
-  std::int64_t least_nodes = 1;  // with fewer the target would be nobody
-  bool is_role = false;          // one node has it at a time, and it can change hands
+  std::int64_t least_nodes = 1;      // with fewer the target would be nobody
+  bool is_role = false;              // one node has it at a time, and it can change hands
+  std::string failover_budget = {};  // of a role: how long the change may take
 };
 
 // The other end of a link fault: where the load comes from.
@@ -71,6 +96,10 @@ struct WorkloadSpec {
   std::vector<std::string> invariants = {};
   // The error classes of its operations. See error_classes.h.
   std::vector<std::string> errors = {};
+  WorkloadModel model = {};
+  std::string stores_in = {};  // the component that keeps its data, if that is not its own
+  std::string through = {};    // the load balancer between its clients and its component, if there is one
+  std::vector<Requirement> requirements = {};
 };
 
 enum class Lasting {
@@ -91,6 +120,12 @@ struct FaultSpec {
   // A setting of `component` and the value without which it can't be done: {"seal", "shamir"}.
   std::optional<std::pair<std::string, std::string>> only_with = {};
   bool takes_kubernetes_node = false;  // a whole one is lost for a while, so the stack must have several
+  std::vector<Requirement> requirements = {};
+  bool stops_service = false;        // its targets serve no client while it lasts, so they lose their roles
+  std::string moves_role = {};       // the role that it makes change hands
+  std::string upgraded_server = {};  // the server whose version its parameter `to` gives
+  // Whether it undoes acknowledged writes of the workload by design. Not given: never.
+  std::function<bool(const Parameters&, const WorkloadSpec&)> rolls_back = {};
 };
 
 // What the value beside a check's name is.
@@ -112,6 +147,7 @@ struct CheckSpec {
   bool needs_fault = false;                       // can't pass in a scenario without faults
   std::int64_t least_nodes = 1;                   // of the component that the subject is of
   std::string needs = {};                         // a component without which there is nothing to judge
+  std::vector<Requirement> requirements = {};
 };
 
 struct BudgetSpec {
@@ -138,9 +174,8 @@ struct Vocabulary {
   [[nodiscard]] const BudgetSpec* budget(std::string_view name) const;
 };
 
-// The values of a setting `broken` of this component, or of the harness: "no" and the names of
-// fixtures/broken/breakages.h.
-[[nodiscard]] std::vector<document::Named> breakage_choices(std::string_view component);
+// The values of a setting `broken`: "no" and the names of these.
+[[nodiscard]] std::vector<document::Named> breakage_choices(const std::vector<Breakage>& breakages);
 // Of any load, in operations per second.
 inline constexpr document::Bounds<double> kRateBounds = {1.0 / 3600, 100'000};
 

@@ -5,11 +5,16 @@
 #include <algorithm>
 
 #include "harness/cell/target_list.h"
-#include "scenarios/language/vocabulary.h"
+#include "scenarios/language/invariant.h"
 
 namespace chamber::language {
-
 namespace {
+
+struct PlanRequirement {
+  Requirement requirement;
+  std::string kind;  // "the fault "; empty for a setting or component
+  std::string name;
+};
 
 // Whether the target, or any member of a list, is of this component.
 bool includes(const std::string& target, std::string_view component) {
@@ -17,39 +22,80 @@ bool includes(const std::string& target, std::string_view component) {
                              [&](const std::string& member) { return component_named_by(member) == component; });
 }
 
-bool has_backups(const ResolvedStack& stack) {
-  const ResolvedComponent* const postgres = stack.find("postgres");
-  if (postgres == nullptr) return false;
-  const auto backups = postgres->settings.maybe<bool>("backups");
-  return backups && *backups && **backups;
+std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary& vocabulary) {
+  std::vector<PlanRequirement> all;
+  // A stored plan may have a word that the vocabulary lacks. The runner reports that.
+  const auto add = [&](const auto* spec, const char* kind, const std::string& subject) {
+    if (spec == nullptr) return;
+    for (const Requirement& requirement : spec->requirements) {
+      const bool of_subject = requirement.component == kOfSubject;
+      for (const std::string& member : targets_in(of_subject ? subject : requirement.component)) {
+        all.push_back({{requirement.capability, component_named_by(member)}, kind, spec->name});
+      }
+    }
+  };
+  for (const ComponentSpec& spec : vocabulary.components) {
+    if (plan.stack.nodes(spec.name) == 0) continue;
+    add(&spec, "", spec.name);
+    for (const ConditionalRequirement& rule : spec.requires_when) {
+      if (setting_of(plan, spec.name, rule.setting) == rule.value)
+        all.push_back({{rule.capability}, "", spec.name + "." + rule.setting});
+    }
+  }
+  for (const CheckEntry& check : plan.checks) add(vocabulary.check(check.kind), "the check ", *check.subject);
+  for (const LoadEntry& load : plan.load) add(vocabulary.workload(*load.workload), "the workload ", *load.workload);
+  for (const FaultEntry& fault : plan.faults) {
+    add(vocabulary.fault(*fault.kind), "the fault ", fault.target ? **fault.target : *fault.kind);
+    if (includes(text_of(fault.parameters, "to"), kClients)) {
+      all.push_back({{Capability::kClientLinks}, "the fault ", fmt::format("{} to {}", *fault.kind, kClients)});
+    }
+  }
+  return all;
 }
 
 }  // namespace
 
-bool has_own_store(const SubstrateLimits& substrate, const ResolvedStack& stack) {
-  const ResolvedComponent* const postgres = stack.find("postgres");
-  if (!substrate.has_store || postgres == nullptr) return false;
-  const auto store = postgres->settings.maybe<std::string>("store");
-  return store && *store && **store == "auto";
+std::string unmet_requirement(const Plan& plan, const Vocabulary& vocabulary, const Capabilities& capabilities) {
+  for (const auto& [requirement, kind, name] : requirements_of(plan, vocabulary)) {
+    const std::string why = capabilities(requirement);
+    if (why.empty()) continue;
+    const bool is_about_component =
+        requirement.capability == Capability::kProvisioned || requirement.capability == Capability::kStablePodNames;
+    return is_about_component ? fmt::format("{} needs {}", name, why) : fmt::format("{}{}: {}", kind, name, why);
+  }
+  return "";
 }
 
-std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan) {
-  if (!substrate.no_backups.empty() && has_backups(plan.stack)) return "postgres.backups: " + substrate.no_backups;
-  const bool no_store = has_own_store(substrate, plan.stack);
-  for (const FaultEntry& fault : plan.faults) {
-    const auto impossible = substrate.no_faults.find(*fault.kind);
-    if (impossible != substrate.no_faults.end())
-      return fmt::format("the fault {}: {}", *fault.kind, impossible->second);
-    const auto to = fault.parameters.maybe<std::string>("to");
-    const bool aims_at_store =
-        (fault.target && includes(**fault.target, "dcs")) || (to && *to && includes(**to, "dcs"));
-    if (no_store && aims_at_store) {
-      return fmt::format(
-          "the fault {} is of dcs, and Patroni's store is {} itself there; `--set stack.postgres.store=etcd` has etcd",
-          *fault.kind, substrate.name);
-    }
-    if (to && *to && includes(**to, kClients) && !substrate.no_client_links.empty()) {
-      return fmt::format("the fault {} to {}: {}", *fault.kind, kClients, substrate.no_client_links);
+std::string unmet_requirement(const FaultSpec& fault, const Capabilities& capabilities) {
+  for (const Requirement& requirement : fault.requirements) {
+    if (std::string why = capabilities(requirement); !why.empty()) return why;
+  }
+  return "";
+}
+
+const ReplacedOnPods* replaced_on(const SubstrateLimits& substrate, const ResolvedStack& stack,
+                                  const Vocabulary& vocabulary, std::string_view component) {
+  if (!substrate.has(Capability::kPods)) return nullptr;
+  for (const ComponentSpec& spec : vocabulary.components) {
+    const ResolvedComponent* const user = stack.find(spec.name);
+    if (user == nullptr || !spec.replaced_on_pods) continue;
+    const ConditionalNeed& when = spec.replaced_on_pods->when;
+    if (when.component == component && text_of(user->settings, when.setting) == when.value)
+      return &*spec.replaced_on_pods;
+  }
+  return nullptr;
+}
+
+std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
+  if (std::string why = unmet_requirement(plan, vocabulary, substrate.capabilities()); !why.empty()) return why;
+  for (const ResolvedComponent& component : plan.stack.components) {
+    const ReplacedOnPods* const replaced = replaced_on(substrate, plan.stack, vocabulary, component.name);
+    if (replaced == nullptr) continue;
+    for (const FaultEntry& fault : plan.faults) {
+      const bool is_target = fault.target && includes(**fault.target, component.name);
+      if (is_target || includes(text_of(fault.parameters, "to"), component.name)) {
+        return fmt::format("the fault {} is of {}, and {}", *fault.kind, component.name, replaced->why);
+      }
     }
   }
   return "";

@@ -1,17 +1,26 @@
-// Where a scenario can be run as it is written.
+// Where a scenario can run as it is written: what its parts require, compared with the capabilities of a place.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "harness/cell/substrates.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/language/vocabulary.h"
 
 namespace chamber::language {
 
-// Whether Patroni's store is the substrate's own there: the stack then has no dcs.
-[[nodiscard]] bool has_own_store(const SubstrateLimits& substrate, const ResolvedStack& stack);
+// The first requirement of the plan that is not met, such as "the fault delay: …". Empty when all are.
+[[nodiscard]] std::string unmet_requirement(const Plan& plan, const Vocabulary& vocabulary,
+                                            const Capabilities& capabilities);
+// The reason alone, for one kind of fault.
+[[nodiscard]] std::string unmet_requirement(const FaultSpec& fault, const Capabilities& capabilities);
 
-// Why it can't be on this substrate: "the fault delay: …"; empty when it can.
-[[nodiscard]] std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan);
+// The rule by which the substrate does this component's job itself. Null when the cell has the component.
+[[nodiscard]] const ReplacedOnPods* replaced_on(const SubstrateLimits& substrate, const ResolvedStack& stack,
+                                                const Vocabulary& vocabulary, std::string_view component);
+
+// Why the plan cannot run on this substrate. Empty when it can.
+[[nodiscard]] std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary);
 
 }  // namespace chamber::language

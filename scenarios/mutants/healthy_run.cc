@@ -4,15 +4,14 @@
 #include <array>
 #include <map>
 
-#include "fixtures/postgres/budget.h"
-#include "fixtures/vault/agent.h"
-#include "fixtures/vault/budget.h"
+#include "fixtures/registry/registry.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/mutants/workload_model.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::mutants {
@@ -29,27 +28,11 @@ constexpr std::size_t kMostWords = 50'000'000;
 constexpr Duration kAnswerTime = std::chrono::microseconds(5);  // less than the gap at the highest rate
 
 Result<language::NamedBudgets> nominal_budgets(const Plan& plan) {
+  const Stack stack = CHAMBER_TRY(language::cell_stack(plan, language::TeamsFiles::kNamed));
   language::NamedBudgets budgets;
-  const auto add = [&](const char* name, Duration value) { budgets[name] = {seconds(value), "s", "stack settings"}; };
-  if (const auto* const vault = plan.stack.find("vault")) {
-    const auto multiplier = CHAMBER_TRY(vault->settings.get<std::int64_t>("performance_multiplier"));
-    const RaftTiming timing = RaftTiming::of(static_cast<int>(multiplier));
-    add("raft.election_budget", election_budget(timing));
-    add("vault.host_loss_budget", host_loss_budget(timing, kAgentClientTimeout));
-  }
-  if (const auto* const application = plan.stack.find("application")) {
-    add("agent.render_budget",
-        CHAMBER_TRY(application->settings.get<Duration>("render_interval")) + milliseconds(1000));
-  }
-  if (const auto* const postgres = plan.stack.find("postgres")) {
-    PatroniTimes times;
-    for (auto [name, time] : {std::pair{"ttl", &times.ttl},
-                              {"loop_wait", &times.loop_wait},
-                              {"retry_timeout", &times.retry_timeout},
-                              {"primary_start_timeout", &times.primary_start_timeout}}) {
-      *time = std::chrono::duration_cast<std::chrono::seconds>(CHAMBER_TRY(postgres->settings.get<Duration>(name)));
-    }
-    budgets.merge(patroni_budgets(times, {.store_election = milliseconds(1000), .found_within = milliseconds(1000)}));
+  for (const Definition& definition : definitions()) {
+    if (definition.nominal_budgets != nullptr && stack.nodes(definition.spec.name) > 0)
+      budgets.merge(definition.nominal_budgets(stack));
   }
   return budgets;
 }
@@ -61,13 +44,10 @@ const CheckEntry* find_check(const Plan& plan, std::string_view kind, std::strin
 }
 
 bool takes_role_away(const FaultEntry& fault, const std::string& role) {
-  constexpr std::array kStops{"kill",      "pause",      "partition", "lose_power",     "vault.seal", "delete_pod",
-                              "evict_pod", "pause_node", "stop_node", "partition_node", "drain"};
-  if (*fault.kind == "vault.step-down") return role == "vault.leader";
-  if (*fault.kind == "postgres.switchover") return role == "postgres.primary";
+  const language::FaultSpec& spec = *language::standard_vocabulary().fault(*fault.kind);
+  if (!spec.moves_role.empty()) return role == spec.moves_role;
   const bool is_partial = fault.parameters.find("to") != nullptr || fault.parameters.find("program") != nullptr;
-  return fault.target && **fault.target == role && !is_partial &&
-         std::ranges::find(kStops, *fault.kind) != kStops.end();
+  return fault.target && **fault.target == role && !is_partial && spec.stops_service;
 }
 
 class Simulation {
@@ -219,7 +199,7 @@ class Simulation {
 }  // namespace
 
 std::vector<std::string> roles_of(const Plan& plan) {
-  static const language::Vocabulary kVocabulary = language::standard_vocabulary();
+  static const language::Vocabulary& kVocabulary = language::standard_vocabulary();
   std::vector<std::string> roles;
   for (const language::TargetSpec& target : kVocabulary.targets) {
     if (target.is_role && plan.stack.nodes(target.component) >= target.least_nodes) roles.push_back(target.name);

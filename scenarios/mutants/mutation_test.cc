@@ -30,7 +30,7 @@ TEST(Mutation, NamesTheDefectsThatAScenarioWithoutLimitsMisses) {
 
 // A mutant that is killed for another reason than its defect would prove nothing.
 TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
-  for (const language::WorkloadSpec& workload : language::standard_workloads()) {
+  for (const language::WorkloadSpec& workload : language::standard_vocabulary().workloads) {
     SCOPED_TRACE(workload.name);
     const auto model = model_of(workload.name);
     ASSERT_TRUE(model);

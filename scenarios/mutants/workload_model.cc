@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "harness/check/safety/valid_reads.h"
 #include "harness/check/transactions/bank.h"
 #include "harness/history/transaction.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::mutants {
 namespace {
@@ -20,26 +20,9 @@ T parameter_or(const language::LoadEntry& load, std::string_view name, T fallbac
 }  // namespace
 
 Result<const WorkloadModel*> model_of(std::string_view workload) {
-  using enum Function;
-  static const std::vector<WorkloadModel> kModels = {
-      {"vault.register", Data::kRegisters, {kWrite, kCas}},
-      {"application.secret", Data::kRegisters, {kWrite}, true, kNoNumber},
-      {"vault.each_node", Data::kNone, {kRead}},
-      {"vault.static_login", Data::kNone, {kUse}},
-      {"vault.database_credentials", Data::kCredentials, {kIssue, kIssue, kRenew, kRevoke}},
-      {"vault.audited", Data::kAuditLog, {kAdd}},
-      {"postgres.append", Data::kLists, {kAppend}},
-      {"postgres.list_append", Data::kListTransactions, {kTxn}},
-      {"postgres.rw_register", Data::kRegisterTransactions, {kTxn}},
-      {"postgres.bank", Data::kAccounts, {kTransfer}},
-      {"postgres.replica_reads", Data::kRegisters, {kWrite}, true},
-      {"identity.token", Data::kNone, {kIssue}},
-      {"identity.users", Data::kSets, {kAdd}},
-      {"identity.token_lifecycle", Data::kCredentials, {kIssue, kIssue, kIssue, kRevoke}},
-      {"objectstore.put_get", Data::kRegisters, {kWrite}, false, kTornObject}};
-  const auto found = std::ranges::find(kModels, workload, &WorkloadModel::workload);
-  if (found == kModels.end()) return fail(ErrorKind::kHarness, "the workload {} has no model for mutants", workload);
-  return &*found;
+  const language::WorkloadSpec* const spec = language::standard_vocabulary().workload(workload);
+  if (spec != nullptr && !spec->model.changes.empty()) return &spec->model;
+  return fail(ErrorKind::kHarness, "the workload {} has no model for mutants", workload);
 }
 
 ModelServer::ModelServer(const WorkloadModel& model, const language::LoadEntry& load)

@@ -12,29 +12,12 @@
 #include "harness/base/random.h"
 #include "harness/history/history.h"
 #include "scenarios/language/scenario.h"
+#include "scenarios/language/workload_model.h"
 
 namespace chamber::mutants {
 
-// The data that a workload keeps. It decides which mutators fit.
-enum class Data : std::uint8_t {
-  kNone,
-  kRegisters,
-  kLists,
-  kSets,  // read only at the end
-  kRegisterTransactions,
-  kListTransactions,
-  kAccounts,
-  kCredentials,
-  kAuditLog,
-};
-
-struct WorkloadModel {
-  std::string_view workload;
-  Data data = Data::kNone;
-  std::vector<Function> changes = {};  // the kinds of operations besides reads; with Data::kNone all kinds
-  bool lags = false;                   // reads may be stale, and there are no final reads
-  std::string_view torn = {};          // the error class of a corrupt read; empty: there is none
-};
+using language::Data;
+using language::WorkloadModel;
 
 // kHarness for a workload that has none.
 [[nodiscard]] Result<const WorkloadModel*> model_of(std::string_view workload);

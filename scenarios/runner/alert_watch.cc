@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <chrono>
 
-#include "fixtures/metrics/metrics.h"
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
 #include "harness/check/service/alerted.h"
@@ -18,8 +17,9 @@ constexpr Duration kAnswer = std::chrono::seconds(2);
 
 }  // namespace
 
-AlertWatch::AlertWatch(Platform& platform, Recorder& recorder) : platform_(platform), recorder_(recorder) {
-  if (platform_.metrics() == nullptr) return;
+AlertWatch::AlertWatch(Platform& platform, Recorder& recorder)
+    : source_(platform.find<AlertSource>()), recorder_(recorder) {
+  if (source_ == nullptr) return;
   thread_ = std::jthread([this](const std::stop_token& stop) {
     do {
       look();
@@ -28,13 +28,13 @@ AlertWatch::AlertWatch(Platform& platform, Recorder& recorder) : platform_(platf
 }
 
 void AlertWatch::finish() {
-  if (platform_.metrics() == nullptr) return;
+  if (source_ == nullptr) return;
   thread_ = {};
   if (look()) recorder_.event(EventKind::kNote, std::string(kAlertsSeen), "");
 }
 
 bool AlertWatch::look() {
-  auto alerts = platform_.metrics()->alerts(Deadline::in(kAnswer));
+  auto alerts = source_->alerts(Deadline::in(kAnswer));
   if (!alerts) {
     log::info("nobody can say which alerts there are: {}", alerts.error().message());
     return false;

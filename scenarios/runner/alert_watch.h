@@ -21,7 +21,7 @@ class AlertWatch {
  private:
   bool look();
 
-  Platform& platform_;
+  AlertSource* source_;  // null when the stack has no monitoring
   Recorder& recorder_;
   std::map<std::string, std::vector<std::string>> last_;
   std::jthread thread_;

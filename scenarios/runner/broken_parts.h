@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "fixtures/platform/proxies.h"
+#include "fixtures/platform/acts.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {

@@ -17,7 +17,7 @@ Result<std::vector<ChaosComponent>> components_of(const language::ResolvedStack&
                                                   const language::Vocabulary& vocabulary) {
   std::vector<ChaosComponent> components;
   for (const language::ResolvedComponent& component : stack.components) {
-    if (component.name == "dcs" && language::has_own_store(substrate, stack)) continue;
+    if (language::replaced_on(substrate, stack, vocabulary, component.name) != nullptr) continue;
     ChaosComponent one{
         .name = component.name, .nodes = *component.nodes, .tolerates = *component.tolerates, .roles = {}};
     one.can_lose_power = CHAMBER_TRY(component.settings.maybe<bool>("can_lose_power")).value_or(false);
@@ -29,6 +29,18 @@ Result<std::vector<ChaosComponent>> components_of(const language::ResolvedStack&
     components.push_back(std::move(one));
   }
   return components;
+}
+
+// Those that the substrate can inject, each limited to the components that the language allows it for.
+std::vector<FaultKind> fault_kinds_on(const SubstrateLimits& substrate, const language::Vocabulary& vocabulary) {
+  std::vector<FaultKind> possible;
+  for (FaultKind kind : fault_kinds()) {
+    const language::FaultSpec& spec = *vocabulary.fault(kind.name);
+    if (!language::unmet_requirement(spec, substrate.capabilities()).empty()) continue;
+    if (kind.drawing) kind.drawing->components = spec.only_for;
+    possible.push_back(std::move(kind));
+  }
+  return possible;
 }
 
 // As the list would stand in a scenario, a line for each: finding where a value stands takes time with the line's
@@ -78,7 +90,7 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
                             .seed = request.seed,
                             .profile = request.profile,
                             .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
-  const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, fault_kinds_on(*substrate)));
+  const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, fault_kinds_on(*substrate, vocabulary)));
   asked.overrides.push_back("faults=" + to_yaml(schedule.faults));
   language::Plan plan = CHAMBER_TRY(language::make_plan(asked, vocabulary));
   say_where_from(plan.faults, request.seed);

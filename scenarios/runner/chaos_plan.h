@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "chaos/draw.h"
+#include "harness/cell/substrates.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/language/cell_stack.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -127,6 +127,17 @@ TEST(ChaosPlan, ASmallerOneKeepsTheOrderAndEndsSoonAfterItsLastFault) {
   Duration end{};
   for (const auto& fault : smaller.faults) end = std::max(end, fault.end());
   EXPECT_EQ(*smaller.duration, end + std::chrono::seconds(30));
+}
+
+TEST(ChaosPlanOnKind, DrawsOnlyWhatTheSubstrateCanInject) {
+  const auto made =
+      make_chaos_plan({.length = std::chrono::hours(1), .seed = 7, .scenarios = {"scenarios"}, .on = kKind},
+                      language::standard_vocabulary());
+  ASSERT_TRUE(made) << made.error().message();
+  std::vector<std::string> kinds;
+  for (const DrawnFault& fault : made->schedule.faults) kinds.push_back(fault.kind);
+  EXPECT_THAT(kinds, testing::IsSupersetOf({"delete_pod", "delay"}));
+  EXPECT_THAT(kinds, testing::Not(testing::Contains("lose_power")));
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "chaos/fault.h"
 #include "chaos/faults/clock_fault.h"
@@ -11,13 +10,13 @@
 #include "chaos/faults/name_fault.h"
 #include "chaos/faults/upgrade.h"
 #include "chaos/target.h"
-#include "fixtures/identity/identity.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
-#include "scenarios/language/cell_stack.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/words/cell_stack.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -126,17 +125,14 @@ std::vector<std::string> loads_without_server(const RunRequest& request, const l
                           (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
   if (!stops_node) return {};
   std::map<std::string, std::size_t> left;  // by component
-  std::set<std::string> balanced;
   for (const NodeSpec& node : request.platform.substrate().nodes()) {
     left[node.component] += std::ranges::find(hurt, node.name) == hurt.end() ? 1U : 0U;
-    if (!node.found && (node.component == "postgres" || node.component == "identity")) balanced.insert(node.component);
   }
   const auto is_gone = [&](const std::string& component) { return left.contains(component) && left[component] == 0; };
   std::vector<std::string> loads;
   for (const language::LoadEntry& load : request.plan.load) {
-    const std::string own = load.workload->substr(0, load.workload->find('.'));
-    const bool needs_balancer = balanced.contains(own) && *load.workload != "postgres.replica_reads";
-    if (is_gone(own) || (needs_balancer && is_gone("loadbalancer"))) loads.push_back(*load.name());
+    const language::WorkloadSpec& spec = *language::standard_vocabulary().workload(*load.workload);
+    if (is_gone(spec.component) || is_gone(spec.through)) loads.push_back(*load.name());
   }
   return loads;
 }
@@ -213,11 +209,9 @@ Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, con
   const auto& specs = platform.substrate().nodes();
   const auto spec = std::ranges::find(specs, node, &NodeSpec::name);
   upgrade.program = CHAMBER_TRY(platform.upgraded(language::exchanged_server(spec->component), upgrade.to));
-  if (spec->component == "identity") {
-    upgrade.prepare = [identity = platform.identity(), program = upgrade.program] {
-      return identity->prepare_for(program, {{}, Deadline::in(kRecovery)});
-    };
-  }
+  upgrade.prepare = [component = platform.component_of(spec->component), program = upgrade.program] {
+    return component->prepare_upgrade(program, {{}, Deadline::in(kRecovery)});
+  };
   upgrade.version = [&platform](const std::string& name) { return platform.version_of(name); };
   // Not bound to the run's stop: an interrupted one goes back, too.
   upgrade.recover = [&platform](const std::string& name) {

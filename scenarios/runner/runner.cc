@@ -8,19 +8,18 @@
 
 #include "fixtures/broken/breakages.h"
 #include "fixtures/platform/acts.h"
-#include "fixtures/platform/workloads.h"
-#include "fixtures/postgres/postgres.h"
 #include "harness/base/eventually.h"
+#include "harness/cell/target_list.h"
 #include "harness/history/reader.h"
 #include "harness/history/recorder.h"
 #include "harness/load/open_loop.h"
 #include "harness/load/session.h"
 #include "harness/load/starvation_watch.h"
 #include "harness/net/wire/switch.h"
-#include "scenarios/language/cell_stack.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/runner/alert_watch.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/runner/cell_fit.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/runner/clock_watch.h"
 #include "scenarios/runner/disk_watch.h"
@@ -36,9 +35,6 @@ namespace {
 constexpr Duration kPrepare = std::chrono::seconds(30);
 constexpr Duration kFinish = std::chrono::seconds(60);
 constexpr Duration kClockJump = std::chrono::seconds(5);
-constexpr const char* kCommitsAreAsynchronous =
-    "SELECT current_setting('synchronous_standby_names') = '' "
-    "OR current_setting('synchronous_commit') IN ('off', 'local')";
 constexpr Duration kLiveEvery = std::chrono::seconds(1);
 
 double process_cpu_seconds() {
@@ -59,11 +55,12 @@ struct Part {
 };
 
 Result<Part> make_part(const language::LoadEntry& entry, const BrokenParts& broken, Platform& platform) {
-  const WorkloadRequest request{
-      .kind = *entry.workload, .name = *entry.name(), .parameters = entry.parameters, .broken = broken};
+  WorkloadRequest request{.kind = *entry.workload, .name = *entry.name(), .parameters = entry.parameters};
+  if (const auto found = broken.find(component_named_by(request.kind)); found != broken.end())
+    request.breakage = found->second;
   Part part;
   part.entry = &entry;
-  part.workload = CHAMBER_TRY(make_workload(request, platform));
+  part.workload = CHAMBER_TRY(platform.make_workload(request));
   return part;
 }
 
@@ -103,21 +100,11 @@ std::vector<WatchedRole> watched_roles(Platform& platform, const language::Plan&
   return roles;
 }
 
-// Whether the cell's PostgreSQL is a team's own, has standbys, and commits without waiting for one.
 Result<bool> commits_asynchronously(Platform& platform) {
-  const auto is_theirs = [](const NodeSpec& node) { return node.found && node.component == "postgres"; };
-  if (std::ranges::count_if(platform.substrate().nodes(), is_theirs) < 2) return false;
-  const Postgres& postgres = *platform.postgres();
-  const PgTarget primary = CHAMBER_TRY(postgres.through_balancer(postgres.load_account()));
-  const Deadline deadline = Deadline::in(kPrepare);
-  bool asynchronous = false;
-  CHAMBER_CHECK(eventually({"PostgreSQL's replication settings", deadline, {}}, [&]() -> Result<void> {
-    PgConnection connection = CHAMBER_TRY(PgConnection::open(primary, deadline));
-    const auto rows = CHAMBER_TRY(connection.execute(kCommitsAreAsynchronous, {}, deadline));
-    asynchronous = rows.at(0).at(0) == "t";
-    return {};
-  }));
-  return asynchronous;
+  for (const auto& component : platform.components()) {
+    if (CHAMBER_TRY(component->commits_asynchronously(Deadline::in(kPrepare)))) return true;
+  }
+  return false;
 }
 
 load::LoadOptions options_of(const language::LoadEntry& entry, const language::Plan& plan) {
@@ -141,7 +128,7 @@ class Run {
 
   Result<RunOutcome> run() {
     broken_ = CHAMBER_TRY(broken_parts(plan_));
-    CHAMBER_CHECK(check_configuration());
+    CHAMBER_CHECK(require_cell_fits(request_, broken_));
     for (const language::LoadEntry& entry : plan_.load) {
       parts_.push_back(CHAMBER_TRY(make_part(entry, broken_, request_.platform)));
     }
@@ -163,71 +150,6 @@ class Run {
   }
 
  private:
-  // What the plan asks of the stack in so many words its cell must have.
-  Result<void> check_settings() const {
-    const auto made = chamber::to_json(request_.platform.stack());
-    const auto asked = chamber::to_json(CHAMBER_TRY(language::cell_stack(plan_, language::TeamsFiles::kNamed)));
-    for (const language::ResolvedComponent& component : plan_.stack.components) {
-      const std::string settings = component.name + "_settings";
-      if (!made.contains(settings)) continue;
-      for (const auto& [name, value] : component.settings.all()) {
-        // By itself the store is what the cell has, and of a team's files it has what stood in them.
-        if (name == "store" || name == "rules" || name == "dashboard") continue;
-        if (value.source.is_default() || !made[settings].contains(name)) continue;
-        if (made[settings][name] == asked[settings][name]) continue;
-        // Who asks for ZITADEL's own default in place of more spares the processors; fewer are what a plan is about.
-        constexpr int kUsualConnections = 10;
-        if (name == "connections" && asked[settings][name] == kUsualConnections &&
-            made[settings][name] > kUsualConnections) {
-          request_.progress("prepare", fmt::format("this cell's identity has {} connections, where it asks for {}",
-                                                   made[settings][name].dump(), kUsualConnections));
-          continue;
-        }
-        return fail(ErrorKind::kHarness,
-                    "not run: it asks for stack.{}.{}: {}, and this cell was made with another; `chamber run` without "
-                    "--in makes one that has it",
-                    component.name, name, document::to_text(value.value));
-      }
-    }
-    return {};
-  }
-
-  // A server that is configured to be broken is made so: a run in a cell that lives can't ask for it.
-  Result<void> check_configuration() const {
-    for (const auto& [component, how] : broken_) {
-      const Breakage* const breakage = find_breakage(component, how);
-      if (breakage == nullptr) return fail(ErrorKind::kInput, "{} can't be broken by '{}'", component, how);
-      if (breakage->by != BrokenBy::kConfiguration) continue;
-      if (request_.platform.stack().is_broken(component, how)) continue;
-      return fail(ErrorKind::kInput, "{} is broken by '{}' when its cell is made, and this cell was made without",
-                  component, how);
-    }
-    CHAMBER_CHECK(check_settings());
-    // The same is true of disks.
-    for (const std::string& component : language::losing_power(plan_)) {
-      if (request_.platform.stack().loses_power.contains(component)) continue;
-      return fail(ErrorKind::kHarness,
-                  "not run: this cell's {} was made without disks that can lose power; `chamber up` with this scenario "
-                  "makes one that has them",
-                  component);
-    }
-    for (const std::string& component : language::limited_in_memory(plan_)) {
-      if (request_.platform.stack().limits_memory.contains(component)) continue;
-      return fail(
-          ErrorKind::kHarness,
-          "not run: this cell's {} was made without memory that can be limited; `chamber up` with this scenario "
-          "makes one that has it",
-          component);
-    }
-    for (const std::string& server : language::upgrades_of(plan_)) {
-      if (request_.platform.stack().upgrades.contains(server)) continue;
-      return fail(ErrorKind::kHarness,
-                  "not run: this cell was made without {}; `chamber up` with this scenario makes one that has it",
-                  server);
-    }
-    return {};
-  }
-
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
     SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); });
@@ -244,7 +166,7 @@ class Run {
     const Duration in_receivers_before = cpu_in_receivers();
     FootprintWatch footprint;
     // Elsewhere the servers are no processes that this one sees.
-    load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().name() == "local"});
+    load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
     const Instant begin = now();
     FaultSchedule faults(request_, *recorder_, begin);
     Acts acts(request_.platform, broken_, begin + *plan_.duration / 3);

@@ -23,10 +23,8 @@ auto of_subject(CheckResult (*check)(const History&, const std::string&)) {
 // Where no `outage` check limits the downtime, a failover may take the server's own budget, plus the time that the
 // clients wait: a node that forwards their requests can't take over before they end.
 void limit_by_budget(const CheckRequest& request, RolesChangedOptions& options) {
-  const std::map<std::string, std::string> budgets = {{"vault.leader", "raft.election_budget"},
-                                                      {"postgres.primary", "patroni.failover_budget"}};
-  const auto name = budgets.find(options.role);
-  const auto budget = name == budgets.end() ? request.budgets.end() : request.budgets.find(name->second);
+  const TargetSpec* const role = standard_vocabulary().target(options.role);
+  const auto budget = role == nullptr ? request.budgets.end() : request.budgets.find(role->failover_budget);
   const auto is_outage = [](const CheckEntry& check) { return check.kind == "outage"; };
   if (budget == request.budgets.end() || std::ranges::any_of(request.plan.checks, is_outage)) return;
   Duration timeout{};
@@ -114,7 +112,7 @@ CheckWord alerted_word() {
            .parameters = {by, soon("within", "How long after the fault's beginning."),
                           soon("clears_within", "How long after its end.")},
            .needs_fault = true,
-           .needs = "metrics"},
+           .needs = components_that([](const ComponentSpec& one) { return one.monitors; }).front()},
           alerted,
           kOfService};
 }

@@ -5,16 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/language/plan.h"
+#include "scenarios/language/invariant.h"
 
 namespace chamber::language {
-
-struct Invariant {
-  CheckEntry check;
-  std::string not_guaranteed = {};  // why the stack does not guarantee it; empty when it does
-  bool needs_replication = false;   // it holds only if PostgreSQL's commits survive a failover
-  std::string rollback = {};        // a kind of fault that takes back writes by design: harness/check/safety/rollback.h
-};
 
 // Without those for which the plan lists a check that is at least as strict.
 [[nodiscard]] std::vector<Invariant> invariants_of(const Plan& plan);

@@ -36,13 +36,19 @@ std::vector<FaultSpec> process_faults() {
                                .type = ParameterType::kPercentage,
                                .doc = "Of the unsynced pages: those that had reached the disk by chance.",
                                .fallback = document::Percentage{0}};
-  return {{"kill", "SIGKILL; the node stays down until the fault's end, then it is started.", Lasting::kYes, {}},
+  return {{.name = "kill",
+           .doc = "SIGKILL; the node stays down until the fault's end, then it is started.",
+           .stops_service = true},
           {"crash", "SIGKILL to one program, which its supervisor starts again.", Lasting::kNo, {one_program}},
-          {"pause", "SIGSTOP until the fault's end, then SIGCONT.", Lasting::kYes, {program}},
-          {"lose_power",
-           "The node dies, and what it had not synced is gone; it is started at the end.",
-           Lasting::kYes,
-           {keeps}},
+          {.name = "pause",
+           .doc = "SIGSTOP until the fault's end, then SIGCONT.",
+           .parameters = {program},
+           .stops_service = true},
+          {.name = "lose_power",
+           .doc = "The node dies, and what it had not synced is gone; it is started at the end.",
+           .parameters = {keeps},
+           .requirements = {{Capability::kPowerLoss}},
+           .stops_service = true},
           {"restart", "Stops the node in its own way and starts it again at once.", Lasting::kNo, {}}};
 }
 
@@ -75,12 +81,18 @@ std::vector<FaultSpec> disk_faults() {
       .fallback = std::string("error"),
       .choices = {{"error", "They fail with EIO."},
                   {"damaged", "Reads give back a page with one wrong byte, until somebody writes it anew."}}};
-  return {{"fill_disk", "A write to the node's data finds no room (ENOSPC).", Lasting::kYes, {leaves}},
-          {"stall_disk", "Calls to the disk with the node's data hang.", Lasting::kYes, {calls, longer}},
-          {"fail_disk",
-           "Calls to the disk with the node's data fail, or give back damaged pages.",
-           Lasting::kYes,
-           {calls, failing, how}}};
+  return {{.name = "fill_disk",
+           .doc = "A write to the node's data finds no room (ENOSPC).",
+           .parameters = {leaves},
+           .requirements = {{Capability::kDiskFaults}}},
+          {.name = "stall_disk",
+           .doc = "Calls to the disk with the node's data hang.",
+           .parameters = {calls, longer},
+           .requirements = {{Capability::kDiskFaults}}},
+          {.name = "fail_disk",
+           .doc = "Calls to the disk with the node's data fail, or give back damaged pages.",
+           .parameters = {calls, failing, how},
+           .requirements = {{Capability::kDiskFaults}}}};
 }
 
 // What a server takes for granted: names, memory, the time.
@@ -112,15 +124,20 @@ std::vector<FaultSpec> faults_of_surroundings() {
                               .doc = "It gets there evenly within this time; at once when left out.",
                               .fallback = Duration(0),
                               .bounds = between(Duration(0), std::chrono::hours(24))};
-  return {{"break_names", "The node no longer finds other nodes by their names.", Lasting::kYes, {names}},
+  return {{.name = "break_names",
+           .doc = "The node no longer finds other nodes by their names.",
+           .parameters = {names},
+           .requirements = {{Capability::kDnsFaults}}},
           {.name = "limit_memory",
            .doc = "The node's memory runs out, and the kernel ends its processes until the fault's end; then they are "
                   "started.",
-           .parameters = {room, first}},
+           .parameters = {room, first},
+           .requirements = {{Capability::kMemoryLimits}}},
           {.name = "skew_clock",
            .doc = "The node's processes are told another time, Go programs too; the times of files stay right.",
            .parameters = {by, behind, over},
-           .only_for = {"vault", "postgres", "identity", "objectstore"}}};
+           .only_for = components_that([](const ComponentSpec& one) { return one.tells_time; }),
+           .requirements = {{Capability::kClockSkew}}}};
 }
 
 FaultSpec upgrade() {
@@ -139,7 +156,8 @@ FaultSpec upgrade() {
           .doc = "The nodes go on with another version of Vault, Patroni, MinIO or ZITADEL; who leads is the last.",
           .lasting = Lasting::kAsAsked,
           .parameters = {version, all_at_once, graceful},
-          .only_for = {"vault", "postgres", "objectstore", "identity"}};
+          .only_for = components_that([](const ComponentSpec& one) { return !one.upgraded_server.empty(); }),
+          .requirements = {{Capability::kUpgrades}}};
 }
 
 std::vector<FaultSpec> link_faults() {
@@ -162,13 +180,19 @@ std::vector<FaultSpec> link_faults() {
                                     .doc = "What passes each way, such as 2MiB.",
                                     .required = true,
                                     .bounds = Bounds<std::int64_t>{1024, 1 << 30}};
-  return {
-      {.name = "partition",
-       .doc = "No packet passes between the target and the others.",
-       .parameters = {to, direction}},
-      {.name = "delay", .doc = "Packets arrive later.", .parameters = {add, jitter, to, direction}},
-      {.name = "loss", .doc = "A share of the packets vanishes.", .parameters = {lost_share(), to, direction}},
-      {.name = "thin", .doc = "So many bytes a second pass and no more.", .parameters = {per_second, to, direction}}};
+  return {{.name = "partition",
+           .doc = "No packet passes between the target and the others.",
+           .parameters = {to, direction},
+           .stops_service = true},
+          {.name = "delay",
+           .doc = "Packets arrive later.",
+           .parameters = {add, jitter, to, direction},
+           .requirements = {{Capability::kPacketDelay}}},
+          {.name = "loss", .doc = "A share of the packets vanishes.", .parameters = {lost_share(), to, direction}},
+          {.name = "thin",
+           .doc = "So many bytes a second pass and no more.",
+           .parameters = {per_second, to, direction},
+           .requirements = {{Capability::kPacketDelay}}}};
 }
 
 }  // namespace

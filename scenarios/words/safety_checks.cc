@@ -52,7 +52,8 @@ Checks isolation(const CheckRequest& request) {
   const std::string text = CHAMBER_TRY(request.entry.parameters.get<std::string>("level"));
   const auto level = isolation_from(text);
   if (!level) return fail(ErrorKind::kHarness, "no check knows the level {}", text);
-  const bool lists = *CHAMBER_TRY(request.load())->workload != "postgres.rw_register";
+  const WorkloadSpec* const workload = standard_vocabulary().workload(*CHAMBER_TRY(request.load())->workload);
+  const bool lists = workload == nullptr || workload->model.data != Data::kRegisterTransactions;
   return one<TransactionOptions>(request.name() + " " + text, lists ? check_list_append : check_rw_register,
                                  {.workload = request.subject(), .level = *level, .limits = limits_of(request)});
 }

@@ -269,7 +269,8 @@ std::vector<CheckWord> service_checks() {
       {{.name = "disk_use",
         .doc = "What a component's nodes have on their disks when the load is over.",
         .subject = Subject::kComponent,
-        .parameters = {room}},
+        .parameters = {room},
+        .requirements = {{Capability::kProvisioned, kOfSubject}}},
        disk_use}};
   all.insert(all.end(), of_whole.begin(), of_whole.end());
   return all;

@@ -1,71 +1,49 @@
+#include "fixtures/registry/registry.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
 namespace {
 
-std::vector<TargetSpec> targets() {
-  std::vector<TargetSpec> all = {
-      {"vault.leader", "vault", "The active node.", 1, true},
-      {"vault.standby", "vault", "Every node that is on standby.", 2},
-      {"vault.standby.one", "vault", "One node that is on standby, drawn from the run's seed.", 2},
-      {kClients, "", "The load's own end of the links, for `to` alone."},
-      {"postgres.primary", "postgres", "The node that takes writes.", 1, true},
-      {"postgres.replica", "postgres", "Every node that is a running replica.", 2},
-      {"postgres.replica.one", "postgres", "One node that is a running replica, drawn from the run's seed.", 2},
-      {"postgres.sync", "postgres", "The replica that commits wait for.", 2, true},
-      {"dcs.leader", "dcs", "The store's leader.", 1, true},
-      {"dcs.follower", "dcs", "Every node but the leader.", 2},
-      {"dcs.follower.one", "dcs", "One node that is not the leader, drawn from the run's seed.", 2},
-  };
-  for (const ComponentSpec& component : standard_components()) {
-    const std::string& name = component.name;
-    all.push_back({name + ".one", name, "One node, drawn from the run's seed."});
-    all.push_back({name + ".all", name, "Every node."});
-    if (component.production < 3) continue;
-    all.push_back({name + ".minority", name, "The most nodes that are fewer than half, drawn from the seed.", 3});
-    all.push_back({name + ".majority", name, "The fewest nodes that are more than half, drawn from the seed.", 3});
+void add_targets_of_any(const ComponentSpec& component, std::vector<TargetSpec>& all) {
+  const std::string& name = component.name;
+  all.push_back({name + ".one", name, "One node, drawn from the run's seed."});
+  all.push_back({name + ".all", name, "Every node."});
+  if (component.production < 3) return;
+  all.push_back({name + ".minority", name, "The most nodes that are fewer than half, drawn from the seed.", 3});
+  all.push_back({name + ".majority", name, "The fewest nodes that are more than half, drawn from the seed.", 3});
+}
+
+Vocabulary collect_words() {
+  Vocabulary words;
+  words.targets = {{kClients, "", "The load's own end of the links, for `to` alone."}};
+  words.faults = node_faults();
+  for (FaultSpec& fault : pod_faults()) words.faults.push_back(std::move(fault));
+  for (const Definition& definition : definitions()) {
+    if (!definition.is_add_on()) words.components.push_back(definition.spec);
+    words.targets.insert(words.targets.end(), definition.targets.begin(), definition.targets.end());
+    words.budgets.insert(words.budgets.end(), definition.budgets.begin(), definition.budgets.end());
+    for (const WorkloadDefinition& workload : definition.workloads) words.workloads.push_back(workload.spec);
+    for (const ActionDefinition& action : definition.actions) words.faults.push_back(action.spec);
   }
-  return all;
-}
-
-std::vector<FaultSpec> faults() {
-  std::vector<FaultSpec> all = node_faults();
-  for (const auto& more : {pod_faults(), component_actions()}) all.insert(all.end(), more.begin(), more.end());
-  return all;
-}
-
-std::vector<CheckSpec> checks() {
-  std::vector<CheckSpec> all;
-  for (const CheckWord& word : check_words()) all.push_back(word.spec);
-  return all;
+  for (const ComponentSpec& component : words.components) add_targets_of_any(component, words.targets);
+  for (const CheckWord& word : check_words()) words.checks.push_back(word.spec);
+  return words;
 }
 
 }  // namespace
 
-Vocabulary standard_vocabulary() {
-  return {
-      .components = standard_components(),
-      .targets = targets(),
-      .workloads = standard_workloads(),
-      .faults = faults(),
-      .checks = checks(),
-      .budgets = {{"agent.render_budget", "application",
-                   "How late a Vault Agent may write a new secret, from its live configuration."},
-                  {"raft.election_budget", "vault",
-                   "The longest that Vault's Raft may take to elect a leader, from its live configuration.", 2},
-                  {"vault.host_loss_budget", "vault",
-                   "The longest until Vault serves again when its leader's host is gone without a word, for clients "
-                   "that wait no longer than the platform's own.",
-                   2},
-                  {"patroni.restart_budget", "postgres",
-                   "The longest until a crashed primary is replaced, from Patroni's live configuration."},
-                  {"patroni.switchover_budget", "postgres",
-                   "The longest that a planned change of the primary may take, from Patroni's live configuration.", 2},
-                  {"patroni.demotion_budget", "postgres",
-                   "When a primary without the store must have stepped down, from Patroni's live configuration."},
-                  {"patroni.failover_budget", "postgres",
-                   "The longest that Patroni may take to promote a standby, from its live configuration.", 2}}};
+const Vocabulary& standard_vocabulary() {
+  static const Vocabulary kWords = collect_words();
+  return kWords;
+}
+
+std::vector<std::string> components_that(bool (*holds)(const ComponentSpec& component)) {
+  std::vector<std::string> names;
+  for (const Definition& definition : definitions()) {
+    if (holds(definition.spec)) names.push_back(definition.spec.name);
+  }
+  return names;
 }
 
 }  // namespace chamber::language

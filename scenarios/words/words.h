@@ -1,5 +1,5 @@
-// What the language has: components, targets, workloads, faults, checks, budgets. Each word stands once, in the file of
-// its kind in this folder.
+// The words of the language. Faults of any node and checks are in this folder. Components, with their targets,
+// workloads, actions and budgets, come from fixtures/registry.
 #pragma once
 
 #include "scenarios/language/vocabulary.h"
@@ -7,16 +7,15 @@
 namespace chamber::language {
 
 // All of them.
-[[nodiscard]] Vocabulary standard_vocabulary();
+[[nodiscard]] const Vocabulary& standard_vocabulary();
 
-[[nodiscard]] std::vector<ComponentSpec> standard_components();
-[[nodiscard]] std::vector<WorkloadSpec> standard_workloads();
 // The faults that can be done to any node; their implementations are in chaos/.
 [[nodiscard]] std::vector<FaultSpec> node_faults();
 // What only Kubernetes does to nodes: fixtures/kind/.
 [[nodiscard]] std::vector<FaultSpec> pod_faults();
-// What a component can be asked to do: fixtures/<component>/actions.h.
-[[nodiscard]] std::vector<FaultSpec> component_actions();
+
+// The names of the components for which this holds.
+[[nodiscard]] std::vector<std::string> components_that(bool (*holds)(const ComponentSpec& component));
 
 // Parameters of faults on links: between nodes, or between Kubernetes nodes.
 [[nodiscard]] ParameterSpec link_direction();

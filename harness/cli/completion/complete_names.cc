@@ -147,7 +147,7 @@ Names models(const NamesRequest&) {
 }
 
 Names words(std::initializer_list<std::string_view> kinds) {
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   std::set<std::string> names;
   for (const std::string_view kind : kinds) {
     const auto found = language::words_of(vocabulary, kind);

@@ -70,7 +70,7 @@ Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
   if (file.extension() == ".json") return matrix::plan_from_json(text, file.string());
   const matrix::Environments environments = CHAMBER_TRY(all_environments());
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const auto read = CHAMBER_TRY(matrix::read_matrix(text, file.string()));
   return matrix::make_plan(read, {environments, catalogue, vocabulary});
 }
@@ -115,11 +115,11 @@ Result<ShardOf> shard_of(const std::string& text) {
 // Exit code 4, as a run of the matrix would have, when a case cannot run.
 Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  ForeseenPlatforms foreseen;
+  Targets targets;
   json not_run = json::array();
   std::string text;
   for (const matrix::Case& test : made.cases) {
-    const auto why = test.cannot ? test.cannot : why_not_here(test, catalogue, common, foreseen);
+    const auto why = test.cannot ? test.cannot : why_not_here(test, catalogue, common, targets);
     if (!why) continue;
     not_run.push_back({{"id", test.id}, {"why", *why}});
     text += fmt::format("{}: {}\n", test.id, escape_terminal(*why));
@@ -203,7 +203,7 @@ Result<int> run(const MatrixOptions& options) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
   if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const matrix::ScenarioDigests digests(catalogue, vocabulary);
   const fs::path costs_file = options.costs.empty() ? options.common.runs / "costs.json" : options.costs;
   matrix::Costs costs = matrix::Costs::load(costs_file);
@@ -220,10 +220,10 @@ Result<int> run(const MatrixOptions& options) {
                              .cannot = {}};
   running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
   if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
-  ForeseenPlatforms foreseen;
+  Targets targets;
   if (options.runner.empty()) {
     // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
-    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, foreseen); };
+    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, targets); };
   }
   running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
   running.interrupted = [] { return interrupted(); };

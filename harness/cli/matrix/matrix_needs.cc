@@ -1,7 +1,8 @@
 #include "harness/cli/matrix/matrix_needs.h"
 
-#include "scenarios/language/cell_stack.h"
+#include "fixtures/servers/catalogue.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -25,31 +26,33 @@ Result<CaseRun> run_of_case(const matrix::Case& test, const language::Catalogue&
 }
 
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
-                       ForeseenPlatforms& foreseen) {
+                       Targets& targets) {
   const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
-  CHAMBER_CHECK(require_possible(asked.on, asked.plan, foreseen));
-  return require_machine(asked.on, CHAMBER_TRY(language::cell_stack(asked.plan)), common.servers);
+  if (!targets.contains(asked.on)) targets.emplace(asked.on, CHAMBER_TRY(Target::parse(asked.on)));
+  const Target& target = targets.at(asked.on);
+  CHAMBER_CHECK(target.require_possible(asked.plan));
+  return target.require_machine(CHAMBER_TRY(language::cell_stack(asked.plan)), common.servers);
 }
 
-void add_extra_servers(const Stack& stack, std::set<std::string>& servers) {
+void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std::set<std::string>& servers) {
   for (const auto& versioned : stack.versions) {
     if (versioned.first != "kubernetes") servers.insert(stack.server(versioned.first));  // that one is a node image
   }
   servers.insert(stack.upgrades.begin(), stack.upgrades.end());
-  if (stack.kms > 0) servers.insert(stack.server("local-kms"));
-  if (stack.metrics > 0) {
-    for (const char* const name : {"prometheus", "alertmanager", "blackbox-exporter"})
-      servers.insert(stack.server(name));
+  for (const ServerNeed& need : stack.servers()) {
+    for (const std::string& name : need.names) {
+      // A plain `chamber servers get` leaves out these, and may get a stand-in where the stack accepts none.
+      const auto entry = known.find(name);
+      if (entry && (entry->on_request || entry->stand_in != need.stand_in)) servers.insert(stack.server(name));
+    }
   }
-  const std::string& engine = stack.identity_settings.engine;
-  if (stack.identity > 0 && engine != "auto") servers.insert(stack.server(engine));
 }
 
 }  // namespace
 
 std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
-                                        const CommonOptions& common, ForeseenPlatforms& foreseen) {
-  const Result<void> carried = can_carry(test, catalogue, common, foreseen);
+                                        const CommonOptions& common, Targets& targets) {
+  const Result<void> carried = can_carry(test, catalogue, common, targets);
   if (carried) return std::nullopt;
   // The other lines list the places that were searched.
   const std::string message = carried.error().message();
@@ -57,12 +60,13 @@ std::optional<std::string> why_not_here(const matrix::Case& test, const language
 }
 
 Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const language::Catalogue& catalogue) {
+  const auto known = CHAMBER_TRY(servers::Catalogue::open());
   std::set<std::string> servers;
   for (const matrix::Case& test : plan.cases) {
     if (test.cannot) continue;
     const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue).context(test.id));
-    if (asked.on != kLocal) continue;
-    add_extra_servers(CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id)), servers);
+    if (find_substrate(asked.on)->has(Capability::kPods)) continue;
+    add_extra_servers(CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id)), known, servers);
   }
   return servers;
 }

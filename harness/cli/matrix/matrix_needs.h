@@ -5,16 +5,19 @@
 #include <set>
 #include <string>
 
-#include "harness/session/cells.h"
 #include "harness/session/options.h"
+#include "harness/session/target.h"
 #include "matrix/plan/plan.h"
 #include "scenarios/language/catalogue.h"
 
 namespace chamber {
 
+// By the value of `--on`, so that each is parsed and rendered once.
+using Targets = std::map<std::string, Target>;
+
 // Why `chamber run` would refuse the case on this machine, in one line; nothing when it would start.
 [[nodiscard]] std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
-                                                      const CommonOptions& common, ForeseenPlatforms& foreseen);
+                                                      const CommonOptions& common, Targets& targets);
 
 // The optional servers and the specific versions that the plan's local cases need. Cases on Kubernetes use images.
 [[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,

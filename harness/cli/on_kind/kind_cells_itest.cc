@@ -10,7 +10,7 @@
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/cluster_keeper.h"
 #include "fixtures/kind/node/kubernetes_nodes.h"
-#include "fixtures/kubernetes/render/flows.h"
+#include "fixtures/registry/registry.h"
 #include "harness/base/home.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/test_program.h"
@@ -261,10 +261,10 @@ TEST_F(KindCells, APodMayTalkToThoseItNeedsAndToNobodyElse) {
       for (const auto& [name, number] : doors) {
         const std::string door = fmt::format("{}-0 {}", to, number);
         script += fmt::format("(busybox nc -w 2 {0} -e true && echo {0}) & ", door);
-        const auto way = std::tie(from, to, name);
-        const bool is_needed =
-            std::any_of(kubernetes::flows().begin(), kubernetes::flows().end(),
-                        [&](const kubernetes::Flow& flow) { return std::tie(flow.from, flow.to, flow.port) == way; });
+        const auto is_this = [&other = to, &port = name](const Flow& flow) {
+          return flow.to == other && flow.port == port;
+        };
+        const bool is_needed = std::ranges::any_of(find_definition(definitions(), from)->flows, is_this);
         if (is_needed) needed.insert(door);
       }
     }

@@ -32,7 +32,7 @@ Result<std::vector<MutatedScenario>> scenarios_to_mutate(const SelftestCommandOp
   if (names.empty()) {
     for (const language::CatalogueEntry& entry : catalogue.entries()) names.push_back(entry.family + "/" + entry.name);
   }
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Reader reader(vocabulary);
   std::vector<MutatedScenario> scenarios;
   for (const std::string& name : names) {

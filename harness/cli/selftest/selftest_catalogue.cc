@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "fixtures/broken/breakages.h"
+#include "fixtures/registry/registry.h"
 #include "harness/base/home.h"
 #include "harness/document/object.h"
 #include "harness/document/parse.h"

@@ -18,7 +18,7 @@ TEST(SelftestCatalogue, EverySystemCanBeRun) {
   const auto systems = read_broken_systems(broken_folder() / "selftest.yaml");
   ASSERT_TRUE(systems) << systems.error().message();
   EXPECT_THAT(*systems, SizeIs(Ge(20U)));
-  const language::Vocabulary vocabulary = language::standard_vocabulary();
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
   for (const BrokenSystem& system : *systems) {
     SCOPED_TRACE(system.name);
     for (const auto& overrides : {std::vector<std::string>{}, system.broken}) {

@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/broken/breakages.h"
+#include "fixtures/registry/registry.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/selftest/selftest.h"
 #include "harness/session/cells.h"

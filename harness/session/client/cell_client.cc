@@ -5,7 +5,6 @@
 
 #include <atomic>
 
-#include "harness/session/cells.h"
 #include "harness/session/host/cell_host.h"
 #include "harness/session/wire_format.h"
 
@@ -77,17 +76,6 @@ Result<void> CellConnection::hold() {
     }
   }
   return {};
-}
-
-Result<std::unique_ptr<OwnedCell>> start_cell(const std::string& on, const StartCell& request, const Stack& stack,
-                                              const std::map<std::string, fs::path>& servers,
-                                              const CellEvent& on_event) {
-  CHAMBER_CHECK(require_machine(on, stack, servers));
-  if (kubernetes::names_platform(on)) {
-    return start_kind_cell(request, stack, CHAMBER_TRY(kubernetes::read_platform(on)), on_event);
-  }
-  if (on == kKind) return start_kind_cell(request, stack, std::nullopt, on_event);
-  return start_local_cell(request);
 }
 
 }  // namespace chamber

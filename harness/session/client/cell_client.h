@@ -78,9 +78,5 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request);
 Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, const Stack& stack,
                                                    const std::optional<kubernetes::PlatformFile>& platform,
                                                    const CellEvent& on_event);
-// Checks that the stack can be had on the substrate `on`, or with the platform file of this name, and starts a cell.
-Result<std::unique_ptr<OwnedCell>> start_cell(const std::string& on, const StartCell& request, const Stack& stack,
-                                              const std::map<std::string, std::filesystem::path>& servers,
-                                              const CellEvent& on_event);
 
 }  // namespace chamber

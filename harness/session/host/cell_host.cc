@@ -17,18 +17,11 @@
 
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/files_owner.h"
-#include "fixtures/kind/kind_substrate.h"
-#include "fixtures/local/local_substrate.h"
-#include "fixtures/platform/platform.h"
 #include "harness/base/log.h"
 #include "harness/base/secrets.h"
-#include "harness/document/json_value.h"
+#include "harness/cell/substrates.h"
 #include "harness/process/session_share.h"
-#include "harness/session/cells.h"
-#include "harness/session/run_artifacts.h"
-#include "harness/session/wire_format.h"
-#include "scenarios/runner/bring_up.h"
-#include "scenarios/runner/runner.h"
+#include "harness/session/host/hosted_cell.h"
 
 namespace chamber {
 namespace {
@@ -46,32 +39,25 @@ json error_json(const Error& error) {
   return {{"error", {{"kind", to_string(error.kind())}, {"text", secrets().redact(error.message())}}}};
 }
 
-// What stands in a file, wherever its descriptor is in it.
-Result<std::string> whole_file(const Fd& file) {
-  std::string text;
-  std::array<char, 64 * 1024> block{};
-  while (true) {
-    const ssize_t got = pread(file.get(), block.data(), block.size(), static_cast<off_t>(text.size()));
-    if (got < 0) return fail_errno(errno, "reading what was handed over");
-    if (got == 0) return text;
-    text.append(block.data(), static_cast<std::size_t>(got));
-  }
+HostResources resources_of(const CellHostOptions& options) {
+  HostResources resources{RunFolder::adopt(options.folder, Fd(options.lock_fd)), {}};
+  for (const int fd : options.listener_fds) resources.listeners.emplace_back(fd);
+  return resources;
 }
 
+// Serves the connections to a cell.
 class CellHost {
  public:
   explicit CellHost(const CellHostOptions& options)
       : on_kind_(options.control_fd < 0),
-        folder_(RunFolder::adopt(options.folder, Fd(options.lock_fd))),
-        owner_(Fd(options.control_fd)) {
-    for (const int fd : options.listener_fds) listeners_.emplace_back(fd);
-  }
+        cell_(driver_of(on_kind_ ? kKind : kLocal), resources_of(options)),
+        owner_(Fd(options.control_fd)) {}
 
   int run() {
     // First of all: threads that are started before would not know.
-    const auto theirs = on_kind_ ? kind::make_files_for_owner_of(folder_.path()) : Result<void>();
-    const Result<void> logging = !theirs ? theirs : log::to_file(folder_.path() / "harness.log", log::Level::kInfo);
-    auto listener = ChannelListener::bind(folder_.path() / kControlSocket);
+    const auto theirs = on_kind_ ? kind::make_files_for_owner_of(cell_.path()) : Result<void>();
+    const Result<void> logging = !theirs ? theirs : log::to_file(cell_.path() / "harness.log", log::Level::kInfo);
+    auto listener = ChannelListener::bind(cell_.path() / kControlSocket);
     Result<void> ready = !logging ? logging : listener ? Result<void>() : tl::unexpected(listener.error());
     if (ready && on_kind_) ready = await_owner(*listener);
     if (!ready) {
@@ -165,7 +151,7 @@ class CellHost {
   Result<json> detach() {
     if (prctl(PR_SET_PDEATHSIG, 0) != 0) return fail_errno(errno, "PR_SET_PDEATHSIG");
     // Whoever reads what `chamber up` says would otherwise wait for its end until the cell ends.
-    const Fd log(::open((folder_.path() / "harness.log").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
+    const Fd log(::open((cell_.path() / "harness.log").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
     if (!log.valid() || dup2(log.get(), STDOUT_FILENO) < 0 || dup2(log.get(), STDERR_FILENO) < 0) {
       return fail_errno(errno, "letting the standard output go");
     }
@@ -176,184 +162,15 @@ class CellHost {
   // What a message lacks shows as an exception of the JSON library: it ends here.
   Result<json> obey(Channel& channel, const Message& message, const std::stop_token& stop) {
     try {
-      return carry_out(channel, message, stop);
+      return cell_.carry_out([&](const json& event) { reply(channel, event); }, message, stop);
     } catch (const json::exception& problem) {
       return fail(ErrorKind::kHarness, "a message to the cell that it can't read: {}", problem.what());
     }
   }
 
-  Result<json> carry_out(Channel& channel, const Message& message, const std::stop_token& stop) {
-    const json& request = message.body;
-    const std::string what = request.value("do", "");
-    if (what == "open") return open(message);
-    if (!platform_) return fail(ErrorKind::kHarness, "the cell is not open yet");
-    if (what == "up") return up(channel, request, stop);
-    if (what == "run" || what == "judge") return run_scenario(channel, message, stop);
-    if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
-    if (what == "status") return status();
-    if (what == "exec") return exec(message);
-    if (what == "down") return down();
-    return fail(ErrorKind::kHarness, "the cell does not know '{}'", what);
-  }
-
-  Result<json> open(const Message& message) {
-    if (platform_) return fail(ErrorKind::kHarness, "the cell is open already");
-    const json& request = message.body;
-    PlatformOptions options{.cell_id = request.at("cell"),
-                            .stack = CHAMBER_TRY(stack_from_json(request.at("stack"))),
-                            .surroundings = servers::Surroundings::of_process()};
-    for (const json& found : request.value("found", json::array())) {
-      options.found.push_back(CHAMBER_TRY(document::read_json(found_shape(), found)));
-    }
-    CHAMBER_CHECK(on_kind_ ? open_on_kind(message, options) : open_locally(request, options));
-    platform_ = CHAMBER_TRY(Platform::create(options, *substrate_));
-    return json{{"done", true}, {"ca", platform_->ca_pem()}};
-  }
-
-  Result<void> open_locally(const json& request, PlatformOptions& options) {
-    substrate_ = CHAMBER_TRY(make_local_substrate({.folder = folder_, .listeners = std::move(listeners_)}));
-    for (const auto& [name, path] : request.at("servers").items())
-      options.surroundings.given[name] = path.get<std::string>();
-    return {};
-  }
-
-  Result<void> open_on_kind(const Message& message, PlatformOptions& options) {
-    if (message.descriptors.size() != 1) return fail(ErrorKind::kHarness, "open needs the run's lock");
-    folder_ = RunFolder::adopt(folder_.path(), Fd(fcntl(message.descriptors[0].get(), F_DUPFD_CLOEXEC, 0)));
-    const auto images = CHAMBER_TRY(kind::ImageCatalogue::from_json(message.body.at("images")));
-    kind::KindOptions kind{.folder = folder_,
-                           .cell_id = options.cell_id,
-                           .kubernetes_nodes = options.stack.kubernetes_nodes,
-                           .images = images,
-                           .host_ports = {}};
-    for (const auto& [inner, outer] : message.body.at("ports").items()) {
-      kind.host_ports[static_cast<std::uint16_t>(std::stoul(inner))] = outer.get<std::uint16_t>();
-    }
-    substrate_ = CHAMBER_TRY(kind::make_kind_substrate(std::move(kind)));
-    options.server = [images](std::string_view name) { return images.server(name); };
-    return {};
-  }
-
-  Result<json> up(Channel& channel, const json& request, const std::stop_token& stop) {
-    const std::lock_guard lock(changing_);
-    TaskObserver observer;
-    observer.started = [&](const Task& task) {
-      reply(channel, {{"event", "task"}, {"state", "started"}, {"name", task.name}, {"phase", task.phase}});
-    };
-    observer.ended = [&](const Task& task, const Result<void>& outcome, Duration took) {
-      json event{{"event", "task"},
-                 {"state", outcome ? "done" : "failed"},
-                 {"name", task.name},
-                 {"phase", task.phase},
-                 {"took_s", seconds(took)}};
-      if (!outcome) event["text"] = secrets().redact(outcome.error().message());
-      reply(channel, event);
-    };
-    observer.again = [&](const Task& task, const Error& error) {
-      reply(channel, {{"event", "task"},
-                      {"state", "again"},
-                      {"name", task.name},
-                      {"phase", task.phase},
-                      {"text", secrets().redact(error.message())}});
-    };
-    const std::chrono::seconds limit(request.at("timeout_s").get<int>());
-    CHAMBER_CHECK(platform_->bring_up(request.at("until").get<std::string>(), stop, Deadline::in(limit), observer));
-    return json{{"done", true}, {"bring_up", bring_up_json(platform_->timings())}};
-  }
-
-  Result<json> run_scenario(Channel& channel, const Message& message, const std::stop_token& stop) {
-    const std::lock_guard lock(changing_);
-    const json& request = message.body;
-    if (message.descriptors.empty()) return fail(ErrorKind::kHarness, "a run without its plan");
-    std::filesystem::path folder = folder_.path();
-    if (message.descriptors.size() > 1) folder = fmt::format("/proc/self/fd/{}", message.descriptors[1].get());
-    const auto plan =
-        CHAMBER_TRY(language::plan_from_json(CHAMBER_TRY(whole_file(message.descriptors.front())), "the plan"));
-    CHAMBER_CHECK(require_possible(substrate_->name(), plan));
-    const RunRequest run{
-        .plan = plan,
-        .platform = *platform_,
-        .history_file = folder / "history.bin",
-        .stop = stop,
-        .progress =
-            [&](const std::string& about, const std::string& text) {
-              reply(channel, {{"event", "progress"}, {"what", about}, {"text", secrets().redact(text)}});
-            },
-        .live = [&](const LiveView& view) { reply(channel, live_json(view)); }};
-    const bool load = request.at("do") == "run";
-    const auto judged = [&] { return load ? run_plan(run) : judge_bring_up(run); };
-    const RunOutcome outcome = CHAMBER_TRY(captured(request, folder, judged));
-    const ArtifactRequest artifacts{.folder = folder,
-                                    .run = request.at("run"),
-                                    .cell_folder = folder_.path(),
-                                    .started = request.at("started"),
-                                    .command = request.at("command"),
-                                    .plan = plan,
-                                    .outcome = outcome,
-                                    .platform = *platform_};
-    CHAMBER_CHECK(write_artifacts(artifacts));
-    return json{{"done", true}};
-  }
-
-  // Runs it between the start and the end of a capture where one is asked for.
-  Result<RunOutcome> captured(const json& request, const std::filesystem::path& folder,
-                              const std::function<Result<RunOutcome>()>& run) {
-    if (!request.value("capture", false)) return run();
-    Links* const links = substrate_->links();
-    if (links == nullptr) return fail(ErrorKind::kInput, "--capture: {}", substrate_->why_no_links());
-    CHAMBER_CHECK(links->start_capture((folder / "capture.pcapng").string()));
-    Result<RunOutcome> outcome = run();
-    CHAMBER_CHECK(links->stop_capture());
-    return outcome;
-  }
-
-  Result<json> status() {
-    json nodes = json::array();
-    for (const NodeSpec& spec : substrate_->nodes()) {
-      json node{{"name", spec.name}, {"component", spec.component}, {"processes", json::array()}};
-      for (const ProcessSpec& process : spec.processes) {
-        const ProcessState state = substrate_->processes().state(spec.name, process.name);
-        node["processes"].push_back({{"name", process.name},
-                                     {"state", state.running   ? "running"
-                                               : state.started ? state.ended_how
-                                                               : "not started"},
-                                     {"log", substrate_->log_path(spec.name, process.name)}});
-      }
-      nodes.push_back(std::move(node));
-    }
-    return json{{"done", true}, {"nodes", nodes}, {"profile", platform_->stack().profile}};
-  }
-
-  Result<json> exec(const Message& message) {
-    if (message.descriptors.size() != 3) return fail(ErrorKind::kHarness, "exec needs three descriptors");
-    const ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
-    const int code = CHAMBER_TRY(substrate_->commands().exec_interactive(
-        message.body.at("node").get<std::string>(), process,
-        {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
-    return json{{"done", true}, {"exit", code}};
-  }
-
-  // Nothing of a cell is worth a tidy end: its data goes with it.
-  Result<json> down() {
-    std::vector<Result<void>> outcomes(substrate_->nodes().size());
-    {
-      std::vector<std::jthread> threads;
-      for (std::size_t i = 0; i < outcomes.size(); ++i) {
-        threads.emplace_back(
-            [&, i] { outcomes[i] = substrate_->processes().signal_all(substrate_->nodes()[i].name, SIGKILL); });
-      }
-    }
-    for (Result<void>& outcome : outcomes) CHAMBER_CHECK(std::move(outcome));
-    return json{{"done", true}};
-  }
-
   bool on_kind_;
-  RunFolder folder_;
+  HostedCell cell_;
   Channel owner_;
-  std::vector<Fd> listeners_;
-  std::unique_ptr<Substrate> substrate_;
-  std::unique_ptr<Platform> platform_;
-  std::mutex changing_;  // one bring-up or run at a time
   std::mutex mutex_;
   std::condition_variable ended_;
   std::atomic<bool> detached_ = false;

@@ -8,6 +8,7 @@
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/sources/source_home.h"
+#include "fixtures/registry/registry.h"
 #include "fixtures/servers/cache.h"
 #include "harness/base/fd.h"
 #include "harness/base/log.h"
@@ -88,7 +89,7 @@ kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const
   const kind::NodeChoice node = kind::choose_node("", surroundings).value_or(kind::NodeChoice{});
   kind::ImageCatalogue images = node.built.value_or(kind::ImageCatalogue{});
   images.kubernetes = node.kubernetes;
-  kubernetes::Forecast forecast;
+  kubernetes::Forecast forecast{known_components().recognisers};
   for (const auto& source : platform.sources) add_source(*source, platform, images, surroundings, forecast);
   return forecast;
 }
@@ -98,7 +99,7 @@ kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const
 std::vector<std::string> foreseen_images(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
                                          const kind::ImageCatalogue& images,
                                          const servers::Surroundings& surroundings) {
-  kubernetes::Forecast forecast;
+  kubernetes::Forecast forecast{known_components().recognisers};
   add_source(source, platform, images, surroundings, forecast);
   try {
     return kubernetes::images_of(forecast.inventory);
@@ -116,7 +117,7 @@ TeamPlatform foresee(const kubernetes::PlatformFile& platform, const servers::Su
                     .kubernetes_nodes = platform.kubernetes_nodes,
                     .built_in = platform.built_in};
   try {
-    team.components = kubernetes::recognise(forecast.inventory, platform.hints());
+    team.components = kubernetes::recognise(forecast.inventory, known_components().recognisers, platform.hints);
   } catch (const nlohmann::json::exception& problem) {  // no API server has held these to their schemas
     log::debug("{} is not foreseen: {}", team.file, problem.what());
   }

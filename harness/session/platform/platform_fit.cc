@@ -1,94 +1,38 @@
 #include "harness/session/platform/platform_fit.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 
-#include "fixtures/broken/breakages.h"
+#include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
-#include "scenarios/language/cell_stack.h"
+#include "scenarios/language/where.h"
+#include "scenarios/words/cell_stack.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
 
-// What asks of their nodes, or of what is behind them, what only those that we made have.
-constexpr std::array kNeedsOurs{
-    "vault.audited",           "vault.static_login",         "vault.database_credentials", "vault.block-audit",
-    "vault.rotate-audit",      "vault.rotate-static-role",   "vault.rotate-database-root", "vault.watch-passwords",
-    "vault.restore",           "vault.try-access",           "vault.short-certificates",   "vault.watch-certificates",
-    "objectstore.rotate-keys", "postgres.reload-certificate"};
-
-constexpr std::array kOfDatabaseEngine{"vault.static_login", "vault.database_credentials", "vault.rotate-static-role",
-                                       "vault.rotate-database-root", "vault.watch-passwords"};
-
-// Whether a target, or any member of a list, is of this component or role.
-bool aims_at(const std::string& target, const std::string& what) {
-  return std::ranges::any_of(targets_in(target), [&](const std::string& member) { return member.starts_with(what); });
+const Adoption& adoption_of(const FoundComponent& found) {
+  return *find_definition(definitions(), found.component)->adoption;
 }
 
-// The first fault that is of this component or role, or is aimed at it; empty: none is.
-std::string fault_of(const language::Plan& plan, const std::string& what) {
-  for (const language::FaultEntry& fault : plan.faults) {
-    const std::string to = fault.parameters.maybe<std::string>("to").value_or(std::nullopt).value_or("");
-    if (fault.kind->starts_with(what) || (fault.target && aims_at(**fault.target, what)) || aims_at(to, what)) {
-      return fault.name();
-    }
-  }
-  return "";
-}
-
-std::string why_not_with_database(const FoundComponent& found, const language::Plan& plan) {
-  std::vector<std::string> lacks{"loadbalancer", "dcs"};
-  if (!found.has_patroni) lacks.insert(lacks.end(), {"postgres.sync", "postgres.switchover"});
-  for (const std::string& what : lacks) {
-    const std::string fault = fault_of(plan, what);
-    if (!fault.empty()) return fmt::format("{} needs what their postgres doesn't have: {}", fault, what);
-  }
-  if (found.has_patroni || found.failover_s > 0 || fault_of(plan, "postgres").empty()) return "";
-  return "nothing tells how long a failover of theirs may take; write `postgres: {failover: 60s}` into the platform "
-         "file";
-}
-
-std::string word_that_needs_ours(const FoundComponent& found, const language::Plan& plan) {
-  const auto needs_ours = [&](const std::string& name) {
-    if (name.starts_with("platform.")) return true;
-    if (found.component == "postgres" && std::ranges::find(kOfDatabaseEngine, name) != kOfDatabaseEngine.end())
-      return true;
-    return name.starts_with(found.component + ".") && std::ranges::find(kNeedsOurs, name) != kNeedsOurs.end();
+Capabilities capabilities_of(const FoundComponent& found) {
+  return [&found](const Requirement& needed) {
+    const bool lacks = needed.capability == Capability::kProvisioned ||
+                       (needed.capability == Capability::kStablePodNames && !found.pods.front().has_successors());
+    const bool is_meant = needed.component.empty() || needed.component == found.component;
+    return lacks && is_meant ? fmt::format("the {} that chamber sets up", found.component) : "";
   };
-  for (const language::CheckEntry& check : plan.checks) {
-    if (check.kind == "disk_use" && *check.subject == found.component) return check.kind;
-  }
-  for (const language::LoadEntry& load : plan.load) {
-    if (needs_ours(*load.workload)) return *load.workload;
-  }
-  for (const language::FaultEntry& fault : plan.faults) {
-    if (needs_ours(*fault.kind)) return *fault.kind;
-    const bool replaces =
-        *fault.kind == "drain" || (fault.kind->ends_with("_pod") && aims_at(**fault.target, found.component));
-    if (replaces && !found.pods.front().has_successors()) return *fault.kind;
-  }
-  return "";
 }
 
 // Theirs is as they configured it: what the plan asks of ours must be what it asks of any.
 std::string setting_of_ours(const FoundComponent& found, const language::Plan& plan) {
   const language::ResolvedComponent* const asked = plan.stack.find(found.component);
   if (asked == nullptr) return "";
-  const auto differs = [&](const std::string& name, const std::string& text) {
-    if (found.component == "vault") {
-      return (name == "seal" && text != "shamir") || (name == "certificates" && text != "authority") ||
-             (name == "backups" && text == "true");
-    }
-    if (found.component != "postgres") return false;
-    if (name == "patroni") return true;
-    const document::Parameters usual = PostgresSettings::table().write({});
-    const auto* const value = usual.find(name);
-    return value != nullptr && document::to_text(value->value) != text;
-  };
+  const auto tolerates = adoption_of(found).tolerates;
   for (const auto& [name, value] : asked->settings.all()) {
     const std::string text = document::to_text(value.value);
-    if (!differs(name, text)) continue;
+    if (tolerates == nullptr || tolerates(name, text)) continue;
     const bool is_set = value.source.text().starts_with("--set");
     return fmt::format("stack.{0}.{1} is {2}, and their {0} is as they configured it{3}", found.component, name, text,
                        is_set ? "; leave that --set out, or in a matrix take `environment: [as-written]`" : "");
@@ -99,14 +43,18 @@ std::string setting_of_ours(const FoundComponent& found, const language::Plan& p
 // What may be lost of so many is what the plan is about.
 std::string other_number(const FoundComponent& found, const language::Plan& plan) {
   const auto nodes = static_cast<std::size_t>(plan.stack.nodes(found.component));
-  if (found.component == "vault" || nodes == found.pods.size() || fault_of(plan, found.component).empty()) return "";
+  if (adoption_of(found).any_node_count || nodes == found.pods.size() || fault_of(plan, found.component).empty())
+    return "";
   return fmt::format("stack.{0}.nodes is {1}, and theirs has {2}; `--set stack.{0}.nodes={2}` runs it with these",
                      found.component, nodes, found.pods.size());
 }
 
 // Whether what a broken form sets would leave theirs as it is: nothing would be broken, and the checks blamed.
 bool misses_theirs(const FoundComponent& found, const std::string& assignment) {
-  if (found.component == "postgres" && assignment.starts_with("stack.loadbalancer.")) return true;
+  const Adoption& adoption = adoption_of(found);
+  for (const std::string& replaced : adoption.replaces) {
+    if (assignment.starts_with("stack." + replaced + ".")) return true;
+  }
   const std::string start = "stack." + found.component + ".";
   if (!assignment.starts_with(start)) return false;
   const std::size_t is = assignment.find('=');
@@ -117,9 +65,7 @@ bool misses_theirs(const FoundComponent& found, const std::string& assignment) {
     const Breakage* const breakage = find_breakage(found.component, value);
     return breakage != nullptr && breakage->by == BrokenBy::kConfiguration;
   }
-  // The harness does these itself, by Vault's API.
-  if (key == "threshold" || key == "shares") return !found.login.secret.empty();
-  return key != "attended" && key != "root_revoked";
+  return adoption.applies == nullptr || !adoption.applies(found, key);
 }
 
 std::string why_not_broken(const FoundComponent& found, const language::Plan& plan) {
@@ -137,12 +83,9 @@ std::string why_not_broken(const FoundComponent& found, const language::Plan& pl
 // The component that a verdict on this target, workload, action or role is about; empty for any other name. Supporting
 // servers count as the component that they support.
 std::string component_judged_by(const std::string& name) {
-  static const std::map<std::string, std::string> kComponents = {
-      {"vault", "vault"},       {"application", "vault"},     {"transit", "vault"},
-      {"kms", "vault"},         {"postgres", "postgres"},     {"dcs", "postgres"},
-      {"identity", "identity"}, {"loadbalancer", "postgres"}, {"objectstore", "objectstore"}};
-  const auto found = kComponents.find(component_named_by(name));
-  return found == kComponents.end() ? "" : found->second;
+  const Definition* const definition = find_definition(definitions(), component_named_by(name));
+  if (definition == nullptr || definition->is_add_on() || definition->spec.monitors) return "";
+  return definition->part_of.empty() ? definition->spec.name : definition->part_of;
 }
 
 bool may_test_built_in(const TeamPlatform& platform, const std::string& component) {
@@ -237,7 +180,8 @@ std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const
 }  // namespace
 
 TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
-  for (FoundComponent& component : platform.components) component.replaces_ours = takes_place(component, stack);
+  for (FoundComponent& component : platform.components)
+    component.replaces_ours = takes_place(definitions(), component, stack);
   return platform;
 }
 
@@ -246,7 +190,7 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
   const auto stack = language::cell_stack(plan);
   if (!stack) return tested;  // who opens the cell says what is wrong
   for (const FoundComponent& component : platform.components) {
-    if (takes_place(component, *stack)) tested.push_back(&component);
+    if (takes_place(definitions(), component, *stack)) tested.push_back(&component);
   }
   return tested;
 }
@@ -272,16 +216,14 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
   if (std::string why = why_not_theirs(platform, tested, plan); platform.whole && !why.empty()) return why;
   for (const FoundComponent* const found : tested) {
-    if (plan.stack.nodes("metrics") > 0)
-      return fmt::format("metrics needs the {} that chamber sets up", found->component);
-    if (const std::string word = word_that_needs_ours(*found, plan); !word.empty()) {
-      return fmt::format("{} needs the {} that chamber sets up", word, found->component);
-    }
+    if (std::string why = language::unmet_requirement(plan, language::standard_vocabulary(), capabilities_of(*found));
+        !why.empty())
+      return why;
     if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
     if (std::string why = setting_of_ours(*found, plan); !why.empty()) return why;
     if (std::string why = other_number(*found, plan); platform.whole && !why.empty()) return why;
-    if (found->component != "postgres") continue;
-    if (std::string why = why_not_with_database(*found, plan); !why.empty()) return why;
+    const auto other_reason = adoption_of(*found).why_not;
+    if (std::string why = other_reason == nullptr ? "" : other_reason(*found, plan); !why.empty()) return why;
   }
   return platform.whole ? why_not_built_in(platform, plan) : "";
 }

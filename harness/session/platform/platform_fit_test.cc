@@ -5,9 +5,10 @@
 #include <cstdlib>
 #include <fstream>
 
+#include "fixtures/registry/registry.h"
 #include "harness/base/home.h"
 #include "harness/session/platform/foreseen_platform.h"
-#include "scenarios/language/cell_stack.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -204,7 +205,7 @@ spec:
 
   Result<TeamPlatform> platform_with(const std::string& line) {
     std::ofstream(folder_ / "platform.yaml") << "source: [{manifests: all.yaml, namespace: team}]\n" << line;
-    return foresee(CHAMBER_TRY(kubernetes::read_platform(folder_ / "platform.yaml")), {});
+    return foresee(CHAMBER_TRY(kubernetes::read_platform(folder_ / "platform.yaml", known_components())), {});
   }
   static language::Plan shipped(const std::string& name) {
     return language::make_plan({.file = home_folder() / "scenarios" / (name + ".yaml")},

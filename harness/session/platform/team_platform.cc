@@ -9,10 +9,8 @@
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/operators.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
-#include "fixtures/postgres/budget.h"
+#include "fixtures/registry/registry.h"
 #include "fixtures/servers/surroundings.h"
-#include "fixtures/vault/budget.h"
-#include "fixtures/vault/provision/config.h"
 #include "harness/base/eventually.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
@@ -27,34 +25,6 @@ namespace fs = std::filesystem;
 using nlohmann::json;
 
 constexpr Duration kRolloutEvery = std::chrono::seconds(1);
-
-void compare_with_ours(FoundComponent& found) {
-  if (found.component == "vault") {
-    const int multiplier = performance_multiplier_of(found.configuration).value_or(1);
-    if (multiplier <= 1) return;
-    found.slower = seconds(election_budget(RaftTiming::of(multiplier))) / seconds(election_budget(RaftTiming::of(1)));
-    found.why_slower =
-        fmt::format("performance_multiplier is {} in the configuration of {}", multiplier, found.service);
-  }
-  if (found.component != "postgres") return;
-  const auto budget = [](const PatroniTimes& times) {
-    return patroni_budgets(times, {}).at("patroni.failover_budget").value;
-  };
-  double theirs = found.failover_s;
-  std::string why = fmt::format("the platform file allows {} s for a failover", theirs);
-  if (found.has_patroni) {
-    const json configuration = json::parse(found.configuration, nullptr, false);
-    const auto times = PatroniTimes::of(configuration.is_object() ? configuration : json::object(), "");
-    if (!times) return;
-    theirs = budget(*times);
-    why = fmt::format("ttl is {} s and loop_wait {} s in the configuration of {}", times->ttl.count(),
-                      times->loop_wait.count(), found.service);
-  }
-  const PostgresSettings ours;
-  found.slower =
-      std::max(1.0, theirs / budget({ours.ttl, ours.loop_wait, ours.retry_timeout, ours.primary_start_timeout}));
-  if (found.slower > 1) found.why_slower = why;
-}
 
 // What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
 Result<void> complete(FoundComponent& found, kubernetes::KubeClient& api) {
@@ -74,14 +44,14 @@ Result<void> complete(FoundComponent& found, kubernetes::KubeClient& api) {
 
 // What still lacks of what was recognised.
 std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
-  std::vector<std::string> all = kubernetes::unfinished(inventory);
+  std::vector<std::string> all = kubernetes::unfinished(inventory, known_components().recognisers);
   for (const FoundComponent& component : components) {
     all.insert(all.end(), component.missing.begin(), component.missing.end());
   }
   if (!components.empty() || !all.empty()) return fmt::format("{}", fmt::join(all, "; "));
   return fmt::format(
       "nothing in the cluster is known; known are {}; for others write a line such as `vault: {{pods: app=secrets}}`",
-      fmt::join(kubernetes::known_charts(), ", "));
+      fmt::join(kubernetes::known_charts(known_components().recognisers), ", "));
 }
 
 const document::Shape<TeamPlatform>& team_shape() {
@@ -145,13 +115,15 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                     .kubernetes_nodes = platform.kubernetes_nodes,
                     .built_in = platform.built_in};
   while (true) {
-    const kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(ask));
-    team.components = kubernetes::recognise(inventory, platform.hints());
+    const kubernetes::Inventory inventory =
+        CHAMBER_TRY(kubernetes::take_inventory(ask, known_components().recognisers));
+    team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
     const std::string lacking = missing(team.components, inventory);
     if (lacking.empty()) {
-      team.remarks = kubernetes::remarks_on(inventory, team.components);
+      team.remarks = kubernetes::remarks_on(inventory, known_components().recognisers, team.components);
       for (FoundComponent& component : team.components) {
-        compare_with_ours(component);
+        const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
+        if (compare_speed != nullptr) compare_speed(component);
         CHAMBER_CHECK(complete(component, *api));
       }
       return team;

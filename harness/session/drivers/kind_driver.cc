@@ -1,0 +1,52 @@
+// The substrate `kind`: pods in a Kubernetes cluster of the cell's own.
+#include <fcntl.h>
+
+#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/kind/kind_substrate.h"
+#include "fixtures/kind/packets/packet_holder.h"
+#include "harness/session/drivers/driver.h"
+
+namespace chamber {
+namespace {
+
+Result<void> probe_kind(Capability capability) {
+  if (capability != Capability::kPacketDelay) return {};
+  Result<void> held = kind::packets_can_be_held();
+  // An ordinary user cannot probe this. The cell's host asks again, as root.
+  if (!held && held.error().kind() == ErrorKind::kUnavailable) return {};
+  return held;
+}
+
+Result<void> preflight_kind(const Stack& stack, const GivenServers&) {
+  const servers::Surroundings surroundings = servers::Surroundings::of_process();
+  CHAMBER_TRY(kind::Docker::find());
+  CHAMBER_CHECK(kind::check_supply(stack, surroundings).context("--on kind"));
+  return kind::check_machine(stack, kind::read_machine(surroundings.cache));
+}
+
+Result<std::unique_ptr<Substrate>> open_kind(const Message& message, HostResources& resources,
+                                             PlatformOptions& options) {
+  if (message.descriptors.size() != 1) return fail(ErrorKind::kHarness, "open needs the run's lock");
+  resources.folder =
+      RunFolder::adopt(resources.folder.path(), Fd(fcntl(message.descriptors[0].get(), F_DUPFD_CLOEXEC, 0)));
+  const auto images = CHAMBER_TRY(kind::ImageCatalogue::from_json(message.body.at("images")));
+  kind::KindOptions kind{.folder = resources.folder,
+                         .cell_id = options.cell_id,
+                         .kubernetes_nodes = options.stack.kubernetes_nodes,
+                         .images = images,
+                         .host_ports = {}};
+  for (const auto& [inner, outer] : message.body.at("ports").items()) {
+    kind.host_ports[static_cast<std::uint16_t>(std::stoul(inner))] = outer.get<std::uint16_t>();
+  }
+  options.server = [images](std::string_view name) { return images.server(name); };
+  return kind::make_kind_substrate(std::move(kind));
+}
+
+}  // namespace
+
+SubstrateDriver kind_driver() {
+  return {.probe = probe_kind, .preflight = preflight_kind, .start = start_kind_cell, .open = open_kind};
+}
+
+}  // namespace chamber

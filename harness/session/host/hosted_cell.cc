@@ -1,0 +1,177 @@
+#include "harness/session/host/hosted_cell.h"
+
+#include <signal.h>
+#include <unistd.h>
+
+#include <array>
+#include <thread>
+
+#include "fixtures/registry/registry.h"
+#include "harness/base/secrets.h"
+#include "harness/document/json_value.h"
+#include "harness/session/run_artifacts.h"
+#include "harness/session/target.h"
+#include "harness/session/wire_format.h"
+#include "scenarios/runner/bring_up.h"
+
+namespace chamber {
+namespace {
+
+using nlohmann::json;
+
+// What stands in a file, wherever its descriptor is in it.
+Result<std::string> whole_file(const Fd& file) {
+  std::string text;
+  std::array<char, 64 * 1024> block{};
+  while (true) {
+    const ssize_t got = pread(file.get(), block.data(), block.size(), static_cast<off_t>(text.size()));
+    if (got < 0) return fail_errno(errno, "reading what was handed over");
+    if (got == 0) return text;
+    text.append(block.data(), static_cast<std::size_t>(got));
+  }
+}
+
+}  // namespace
+
+Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, const std::stop_token& stop) {
+  const json& request = message.body;
+  const std::string what = request.value("do", "");
+  if (what == "open") return open(message);
+  if (!platform_) return fail(ErrorKind::kHarness, "the cell is not open yet");
+  if (what == "up") return up(tell, request, stop);
+  if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
+  if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
+  if (what == "status") return status();
+  if (what == "exec") return exec(message);
+  if (what == "down") return down();
+  return fail(ErrorKind::kHarness, "the cell does not know '{}'", what);
+}
+
+Result<json> HostedCell::open(const Message& message) {
+  if (platform_) return fail(ErrorKind::kHarness, "the cell is open already");
+  const json& request = message.body;
+  PlatformOptions options{.cell_id = request.at("cell"),
+                          .stack = CHAMBER_TRY(stack_from_json(request.at("stack"))),
+                          .surroundings = servers::Surroundings::of_process()};
+  for (const json& found : request.value("found", json::array())) {
+    options.found.push_back(CHAMBER_TRY(document::read_json(found_shape(), found)));
+  }
+  substrate_ = CHAMBER_TRY(driver_.open(message, resources_, options));
+  platform_ = CHAMBER_TRY(Platform::create(definitions(), options, *substrate_));
+  return json{{"done", true}, {"ca", platform_->ca_pem()}};
+}
+
+Result<json> HostedCell::up(const Tell& tell, const json& request, const std::stop_token& stop) {
+  const std::lock_guard lock(changing_);
+  TaskObserver observer;
+  observer.started = [&](const Task& task) {
+    tell({{"event", "task"}, {"state", "started"}, {"name", task.name}, {"phase", task.phase}});
+  };
+  observer.ended = [&](const Task& task, const Result<void>& outcome, Duration took) {
+    json event{{"event", "task"},
+               {"state", outcome ? "done" : "failed"},
+               {"name", task.name},
+               {"phase", task.phase},
+               {"took_s", seconds(took)}};
+    if (!outcome) event["text"] = secrets().redact(outcome.error().message());
+    tell(event);
+  };
+  observer.again = [&](const Task& task, const Error& error) {
+    tell({{"event", "task"},
+          {"state", "again"},
+          {"name", task.name},
+          {"phase", task.phase},
+          {"text", secrets().redact(error.message())}});
+  };
+  const std::chrono::seconds limit(request.at("timeout_s").get<int>());
+  CHAMBER_CHECK(platform_->bring_up(request.at("until").get<std::string>(), stop, Deadline::in(limit), observer));
+  return json{{"done", true}, {"bring_up", bring_up_json(platform_->timings())}};
+}
+
+Result<json> HostedCell::run_scenario(const Tell& tell, const Message& message, const std::stop_token& stop) {
+  const std::lock_guard lock(changing_);
+  const json& request = message.body;
+  if (message.descriptors.empty()) return fail(ErrorKind::kHarness, "a run without its plan");
+  std::filesystem::path folder = resources_.folder.path();
+  if (message.descriptors.size() > 1) folder = fmt::format("/proc/self/fd/{}", message.descriptors[1].get());
+  const auto plan =
+      CHAMBER_TRY(language::plan_from_json(CHAMBER_TRY(whole_file(message.descriptors.front())), "the plan"));
+  const Target target = CHAMBER_TRY(Target::parse(substrate_->name()));
+  CHAMBER_CHECK(target.require_possible(plan));
+  const RunRequest run{.plan = plan,
+                       .platform = *platform_,
+                       .history_file = folder / "history.bin",
+                       .stop = stop,
+                       .progress =
+                           [&](const std::string& about, const std::string& text) {
+                             tell({{"event", "progress"}, {"what", about}, {"text", secrets().redact(text)}});
+                           },
+                       .live = [&](const LiveView& view) { tell(live_json(view)); }};
+  const bool load = request.at("do") == "run";
+  const auto judged = [&] { return load ? run_plan(run) : judge_bring_up(run); };
+  const RunOutcome outcome = CHAMBER_TRY(captured(request, folder, judged));
+  const ArtifactRequest artifacts{.folder = folder,
+                                  .run = request.at("run"),
+                                  .cell_folder = resources_.folder.path(),
+                                  .started = request.at("started"),
+                                  .command = request.at("command"),
+                                  .plan = plan,
+                                  .outcome = outcome,
+                                  .platform = *platform_};
+  CHAMBER_CHECK(write_artifacts(artifacts));
+  return json{{"done", true}};
+}
+
+// Runs it between the start and the end of a capture where one is asked for.
+Result<RunOutcome> HostedCell::captured(const json& request, const std::filesystem::path& folder,
+                                        const std::function<Result<RunOutcome>()>& run) {
+  if (!request.value("capture", false)) return run();
+  Links* const links = substrate_->links();
+  if (links == nullptr) return fail(ErrorKind::kInput, "--capture: {}", substrate_->why_no_links());
+  CHAMBER_CHECK(links->start_capture((folder / "capture.pcapng").string()));
+  Result<RunOutcome> outcome = run();
+  CHAMBER_CHECK(links->stop_capture());
+  return outcome;
+}
+
+Result<json> HostedCell::status() {
+  json nodes = json::array();
+  for (const NodeSpec& spec : substrate_->nodes()) {
+    json node{{"name", spec.name}, {"component", spec.component}, {"processes", json::array()}};
+    for (const ProcessSpec& process : spec.processes) {
+      const ProcessState state = substrate_->processes().state(spec.name, process.name);
+      node["processes"].push_back({{"name", process.name},
+                                   {"state", state.running   ? "running"
+                                             : state.started ? state.ended_how
+                                                             : "not started"},
+                                   {"log", substrate_->log_path(spec.name, process.name)}});
+    }
+    nodes.push_back(std::move(node));
+  }
+  return json{{"done", true}, {"nodes", nodes}, {"profile", platform_->stack().profile}};
+}
+
+Result<json> HostedCell::exec(const Message& message) {
+  if (message.descriptors.size() != 3) return fail(ErrorKind::kHarness, "exec needs three descriptors");
+  const ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
+  const int code = CHAMBER_TRY(substrate_->commands().exec_interactive(
+      message.body.at("node").get<std::string>(), process,
+      {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
+  return json{{"done", true}, {"exit", code}};
+}
+
+// Nothing of a cell is worth a tidy end: its data goes with it.
+Result<json> HostedCell::down() {
+  std::vector<Result<void>> outcomes(substrate_->nodes().size());
+  {
+    std::vector<std::jthread> threads;
+    for (std::size_t i = 0; i < outcomes.size(); ++i) {
+      threads.emplace_back(
+          [&, i] { outcomes[i] = substrate_->processes().signal_all(substrate_->nodes()[i].name, SIGKILL); });
+    }
+  }
+  for (Result<void>& outcome : outcomes) CHAMBER_CHECK(std::move(outcome));
+  return json{{"done", true}};
+}
+
+}  // namespace chamber

@@ -1,0 +1,16 @@
+// The stack that a command line names.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "harness/base/result.h"
+#include "harness/cell/stack.h"
+
+namespace chamber {
+
+// "production", "minimal", or a scenario whose stack it is; with `overrides` as a scenario takes them:
+// "stack.vault.nodes=5".
+[[nodiscard]] Result<Stack> stack_named(const std::string& name, const std::vector<std::string>& overrides = {});
+
+}  // namespace chamber

@@ -1,0 +1,59 @@
+#include "harness/session/target.h"
+
+#include "fixtures/registry/registry.h"
+#include "harness/session/drivers/driver.h"
+#include "harness/session/machine_limits.h"
+#include "harness/session/platform/foreseen_platform.h"
+#include "harness/session/platform/platform_fit.h"
+#include "scenarios/language/where.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+
+const SubstrateDriver& driver_of(std::string_view substrate) {
+  static const std::map<std::string, SubstrateDriver, std::less<>> kDrivers{{kLocal, local_driver()},
+                                                                            {kKind, kind_driver()}};
+  return kDrivers.find(substrate)->second;
+}
+
+Target::Target(std::string on, const SubstrateLimits& substrate)
+    : on_(std::move(on)), substrate_(&substrate), driver_(&driver_of(substrate.name)) {}
+
+Result<Target> Target::parse(const std::string& on) {
+  const SubstrateLimits* const limits = find_substrate(on);
+  if (limits == nullptr) {
+    return fail(ErrorKind::kInput, "there is no substrate '{}'; right would be {}, {} or a platform file (NAME.yaml)",
+                on, kLocal, kKind);
+  }
+  Target target(on, *limits);
+  if (names_platform(on)) target.platform_ = CHAMBER_TRY(kubernetes::read_platform(on, known_components()));
+  return target;
+}
+
+Capabilities Target::machine() const {
+  return machine_capabilities(*driver_);
+}
+
+Result<void> Target::require_possible(const language::Plan& plan) const {
+  std::string why_not = language::why_not_on(*substrate_, plan, language::standard_vocabulary());
+  if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, machine()));
+  if (why_not.empty() && platform_) {
+    if (!foreseen_) foreseen_ = foresee(*platform_, servers::Surroundings::of_process());
+    why_not = why_not_on(*foreseen_, plan);
+  }
+  if (why_not.empty()) return {};
+  return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *plan.name, on_, why_not);
+}
+
+Result<void> Target::require_machine(const Stack& stack, const GivenServers& given) const {
+  return driver_->preflight(settled(definitions(), stack, substrate_->has(Capability::kPods)), given);
+}
+
+Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, const Stack& stack,
+                                                      const GivenServers& given, const CellEvent& on_event) const {
+  CHAMBER_CHECK(require_machine(stack, given));
+  return driver_->start(request, settled(definitions(), stack, substrate_->has(Capability::kPods)), platform_,
+                        on_event);
+}
+
+}  // namespace chamber

@@ -1,0 +1,50 @@
+// The place that `--on` names: a substrate, perhaps with a team's platform in it.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "fixtures/kubernetes/platform_file.h"
+#include "harness/cell/substrates.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/platform/team_platform.h"
+#include "harness/session/required_servers.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber {
+
+struct SubstrateDriver;  // harness/session/drivers/driver.h
+
+// One thread.
+class Target {
+ public:
+  // kInput when `on` is neither a substrate nor a platform file that can be read.
+  [[nodiscard]] static Result<Target> parse(const std::string& on);
+
+  [[nodiscard]] const SubstrateLimits& substrate() const { return *substrate_; }
+  [[nodiscard]] const std::optional<kubernetes::PlatformFile>& platform() const { return platform_; }
+  // What this machine lacks for the substrate's faults, with the fix if there is one.
+  [[nodiscard]] Capabilities machine() const;
+
+  // kHarness, "not run: …", when the substrate, this machine or the platform cannot run the plan as it is written. It
+  // creates nothing, and renders the platform's sources only once.
+  Result<void> require_possible(const language::Plan& plan) const;
+  // What this machine lacks for the stack, with what to do: servers; for kind Docker, images, memory, disk.
+  Result<void> require_machine(const Stack& stack, const GivenServers& given) const;
+  // Checks the machine and starts a cell.
+  [[nodiscard]] Result<std::unique_ptr<OwnedCell>> start_cell(const StartCell& request, const Stack& stack,
+                                                              const GivenServers& given,
+                                                              const CellEvent& on_event) const;
+
+ private:
+  Target(std::string on, const SubstrateLimits& substrate);
+
+  std::string on_;
+  const SubstrateLimits* substrate_;
+  const SubstrateDriver* driver_;
+  std::optional<kubernetes::PlatformFile> platform_;
+  mutable std::optional<TeamPlatform> foreseen_;
+};
+
+}  // namespace chamber

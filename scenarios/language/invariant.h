@@ -1,0 +1,25 @@
+// A safety check that a workload brings along, and the questions about a plan that decide whether it must hold.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "scenarios/language/plan.h"
+
+namespace chamber::language {
+
+struct Invariant {
+  CheckEntry check;
+  std::string not_guaranteed = {};  // why the stack does not guarantee it; empty when it does
+  bool needs_replication = false;   // it holds only if commits survive a failover
+  std::string rollback = {};        // a kind of fault that takes back writes by design: harness/check/safety/rollback.h
+};
+
+// As a scenario writes the value; empty when there is none.
+[[nodiscard]] std::string text_of(const Parameters& parameters, std::string_view name);
+[[nodiscard]] std::string setting_of(const Plan& plan, std::string_view component, std::string_view name);
+[[nodiscard]] bool has_fault(const Plan& plan, std::string_view kind, std::string_view component = "");
+// The first fault that is of this component or role, or is aimed at it. Empty when there is none.
+[[nodiscard]] std::string fault_of(const Plan& plan, const std::string& what);
+
+}  // namespace chamber::language

@@ -1,0 +1,36 @@
+#include "scenarios/runner/checks_of.h"
+
+#include <gmock/gmock.h>
+
+namespace chamber {
+namespace {
+
+language::Plan failing_when(std::vector<std::string> checks) {
+  language::Plan plan;
+  plan.fails_when = language::FailsWhen{};
+  plan.fails_when->checks.value = std::move(checks);
+  return plan;
+}
+
+CheckResult result(const char* check, Judgement judgement) {
+  CheckResult result;
+  result.check = check;
+  result.judgement = judgement;
+  return result;
+}
+
+TEST(Noticed, IsWhatFailedAsItMust) {
+  const Verdict verdict = Verdict::of({result("linearizable vault.register", Judgement::kFail),
+                                       result("latency vault.register p99", Judgement::kFail),
+                                       result("no_lost_acks vault.register", Judgement::kPass),
+                                       result("outage vault.register", Judgement::kInconclusive)});
+  const auto of = [&](std::vector<std::string> checks) { return noticed(failing_when(std::move(checks)), verdict); };
+  EXPECT_EQ(of({"linearizable", "latency vault.register"}).judgement, Judgement::kPass);
+  EXPECT_EQ(of({"linearizable", "outage"}).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(of({"outage", "no_lost_acks"}).judgement, Judgement::kFail);
+  EXPECT_EQ(of({"linearizable identity.token", "outage", "linear", "linearizable"}).missed,
+            (std::vector<std::string>{"linearizable identity.token", "outage", "linear"}));
+}
+
+}  // namespace
+}  // namespace chamber

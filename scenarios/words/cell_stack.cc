@@ -1,0 +1,118 @@
+#include "scenarios/words/cell_stack.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "fixtures/registry/registry.h"
+#include "harness/cell/target_list.h"
+#include "scenarios/words/words.h"
+
+namespace chamber::language {
+namespace {
+
+Result<void> add_instance(const ResolvedComponent& component, TeamsFiles files, chamber::Stack& cell) {
+  const Definition* const definition = find_definition(definitions(), component.name);
+  if (definition == nullptr) return fail(ErrorKind::kInput, "there is no component {}", component.name);
+  const ComponentSpec& spec = definition->spec;
+  Instance instance{
+      .nodes = static_cast<int>(*component.nodes), .engine = *component.engine, .settings = component.settings};
+  if (!component.version.source.is_default()) {
+    // A server is named like its engine. With "auto" the version is that of the first real engine.
+    cell.versions[*component.engine == "auto" ? spec.engines.at(1).name : *component.engine] = *component.version;
+  }
+  for (const std::string& server : spec.version_settings) {
+    if (const auto version = CHAMBER_TRY(component.settings.maybe<std::string>(server)))
+      cell.versions[server] = *version;
+  }
+  const auto broken = CHAMBER_TRY(component.settings.maybe<std::string>("broken"));
+  if (broken && *broken != kNotBroken) cell.broken[component.name] = *broken;
+  if (CHAMBER_TRY(component.settings.maybe<bool>("can_lose_power")).value_or(false))
+    cell.loses_power.insert(component.name);
+  if (CHAMBER_TRY(component.settings.maybe<bool>("can_limit_memory")).value_or(false))
+    cell.limits_memory.insert(component.name);
+  for (const char* const taken : {"broken", "can_lose_power", "can_limit_memory"}) instance.settings.all().erase(taken);
+  // A stored plan may have been edited.
+  for (const ParameterSpec& setting : spec.settings) {
+    const auto* const given = instance.settings.find(setting.name);
+    if (given == nullptr || !setting.fallback || given->value.index() == setting.fallback->index()) continue;
+    return fail(ErrorKind::kInput, "stack.{}.{} has a value of the wrong type", component.name, setting.name);
+  }
+  if (files == TeamsFiles::kRead && definition->read_files != nullptr)
+    CHAMBER_CHECK(definition->read_files(instance.settings));
+  cell.instances[component.name] = std::move(instance);
+  return {};
+}
+
+bool requires_capability(const FaultEntry& fault, Capability capability) {
+  const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
+  return spec != nullptr && std::ranges::count(spec->requirements, capability, &Requirement::capability) > 0;
+}
+
+std::set<std::string, std::less<>> targeted_components(const FaultEntry& fault) {
+  std::set<std::string, std::less<>> components;
+  if (!fault.target) return components;
+  for (const std::string& member : targets_in(**fault.target)) components.insert(component_named_by(member));
+  return components;
+}
+
+}  // namespace
+
+Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) {
+  chamber::Stack cell;
+  cell.profile = *stack.profile;
+  cell.kubernetes_nodes = static_cast<int>(*stack.kubernetes_nodes);
+  if (stack.kubernetes_version) cell.versions["kubernetes"] = **stack.kubernetes_version;
+  for (const ResolvedComponent& component : stack.components) CHAMBER_CHECK(add_instance(component, files, cell));
+  for (auto& [name, instance] : cell.instances) {
+    const auto servers = find_definition(definitions(), name)->servers;
+    instance.servers = servers != nullptr ? servers(cell) : std::vector{ServerNeed{{instance.engine}}};
+  }
+  return cell;
+}
+
+Result<chamber::Stack> cell_stack(const Plan& plan, TeamsFiles files) {
+  chamber::Stack cell = CHAMBER_TRY(cell_stack(plan.stack, files));
+  cell.loses_power.merge(losing_power(plan));
+  cell.limits_memory.merge(limited_in_memory(plan));
+  cell.upgrades = upgrades_of(plan);
+  return cell;
+}
+
+std::set<std::string, std::less<>> losing_power(const Plan& plan) {
+  std::set<std::string, std::less<>> components;
+  for (const FaultEntry& fault : plan.faults) {
+    if (requires_capability(fault, Capability::kPowerLoss) || requires_capability(fault, Capability::kDiskFaults))
+      components.merge(targeted_components(fault));
+  }
+  return components;
+}
+
+std::set<std::string, std::less<>> limited_in_memory(const Plan& plan) {
+  std::set<std::string, std::less<>> components;
+  for (const FaultEntry& fault : plan.faults) {
+    if (requires_capability(fault, Capability::kMemoryLimits)) components.merge(targeted_components(fault));
+  }
+  return components;
+}
+
+std::string exchanged_server(std::string_view component) {
+  const ComponentSpec* const spec = standard_vocabulary().component(component);
+  return spec == nullptr ? "" : spec->upgraded_server;
+}
+
+std::set<std::string, std::less<>> upgrades_of(const Plan& plan) {
+  std::set<std::string, std::less<>> servers;
+  for (const FaultEntry& fault : plan.faults) {
+    const auto to = fault.parameters.maybe<std::string>("to");
+    if (!to || !*to) continue;
+    const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
+    if (spec != nullptr && !spec->upgraded_server.empty()) servers.insert(spec->upgraded_server + "@" + **to);
+    if (*fault.kind != "upgrade" || !fault.target) continue;
+    // The members of a list are of one component here (scenarios/language/validate.cc).
+    const std::string server = exchanged_server(component_named_by(**fault.target));
+    if (!server.empty()) servers.insert(fmt::format("{}@{}", server, **to));
+  }
+  return servers;
+}
+
+}  // namespace chamber::language
