@@ -14,6 +14,7 @@
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
+#include "harness/session/platform/find_platform.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
@@ -72,6 +73,24 @@ Result<kind::ImageCatalogue> images_for(const Stack& stack, const servers::Surro
   return images;
 }
 
+// Has the cluster's keeper install the platform. kInput when a tool is missing. The user's `kubectl` counts, and
+// otherwise the one in the folder `tools`.
+Result<json> install_message(const kubernetes::PlatformFile& platform, const fs::path& tools) {
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.environment["PATH"] += ":" + tools.string();
+  json steps = json::array();
+  for (const auto& source : platform.sources) {
+    const std::string tool = make_source(*source, folder_of(platform))->program();
+    if (!surroundings.find_program(tool)) {
+      return fail(ErrorKind::kInput, "{}: {} needs the program {}, which is not on PATH", source.source.text(),
+                  source->describe(), tool);
+    }
+    steps.push_back({{"source", document::write_json(kubernetes::source_shape(), *source)},
+                     {"folder", folder_of(platform).string()}});
+  }
+  return json{{"do", "install"}, {"steps", steps}, {"path", surroundings.environment["PATH"]}};
+}
+
 class KindCell final : public OwnedCell {
  public:
   KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images, Duration stop_timeout)
@@ -99,7 +118,7 @@ class KindCell final : public OwnedCell {
   // Puts the team's platform there, and waits until it runs.
   Result<void> install(const kubernetes::PlatformFile& platform, const CellEvent& on_event) {
     const fs::path kubeconfig = folder_.path() / kind::kKubeconfig;
-    json request = CHAMBER_TRY(install_message(platform, kubeconfig, images_.kubectl.parent_path()));
+    json request = CHAMBER_TRY(install_message(platform, images_.kubectl.parent_path()));
     for (std::size_t i = 0; i < platform.sources.size(); ++i) {
       request["steps"][i]["images"] =
           foreseen_images(*platform.sources[i], platform, images_, servers::Surroundings::of_process());
@@ -220,7 +239,7 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   on_event({{"event", "progress"},
             {"what", "cluster"},
             {"text", fmt::format("Kubernetes {} from {}", images.kubernetes, images.node_image)}});
-  if (platform) CHAMBER_TRY(install_message(*platform, "", images.kubectl.parent_path()));  // its tools are here
+  if (platform) CHAMBER_TRY(install_message(*platform, images.kubectl.parent_path()));  // its tools are here
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));
   auto [ours, theirs] = CHAMBER_TRY(Channel::pair());

@@ -22,7 +22,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Duration kRendering = std::chrono::seconds(30);
-constexpr document::Limits kManifestLimits{.bytes = std::size_t{16} << 20U};
 
 Result<std::string> printed_by(const kubernetes::Command& command, const servers::Surroundings& surroundings,
                                const fs::path& home) {
@@ -42,38 +41,21 @@ Result<std::string> printed_by(const kubernetes::Command& command, const servers
   const auto ended = process.wait(Deadline::in(kRendering));
   if (!ended) CHAMBER_CHECK(process.signal(SIGKILL));
   if (!ended || !ended->success()) return fail(ErrorKind::kUnavailable, "{} failed", command.arguments.front());
-  return document::read_text(fmt::format("/proc/self/fd/{}", output.get()), kManifestLimits);
+  return document::read_text(fmt::format("/proc/self/fd/{}", output.get()), kubernetes::kManifestLimits);
 }
 
-// Of a folder those that `kubectl apply --recursive` takes.
-Result<std::string> manifests_in(const fs::path& path) {
-  std::error_code error;
-  if (!fs::is_directory(path, error)) return document::read_text(path, kManifestLimits);
-  std::string all;
-  for (fs::recursive_directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) {
-    const fs::path ending = entry->path().extension();
-    if (ending != ".yaml" && ending != ".yml" && ending != ".json") continue;
-    all += CHAMBER_TRY(document::read_text(entry->path(), kManifestLimits)) + "\n---\n";
-    if (all.size() > kManifestLimits.bytes) return fail(ErrorKind::kInput, "it is too large");
-  }
-  if (error) return fail(ErrorKind::kInput, "{}", error.message());
-  return all;
-}
-
-Result<std::string> manifests_of(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
+Result<std::string> manifests_of(const kubernetes::SourceEntry& source, const kubernetes::PlatformFile& platform,
                                  const kind::ImageCatalogue& images, servers::Surroundings surroundings) {
-  const kubernetes::Command command = rendering_of(source, platform, images.kubernetes);
-  if (source.kind == kubernetes::Source::Kind::kManifests) return manifests_in(command.folder / source.what);
-  if (command.arguments.empty()) return fail(ErrorKind::kUnavailable, "only running it tells what it does");
   if (!images.kubectl.empty()) surroundings.environment["PATH"] += ":" + images.kubectl.parent_path().string();
   const fs::path partial = surroundings.cache.empty() ? fs::temp_directory_path() : surroundings.cache / "partial";
   const fs::path home = partial / ("home-" + random_hex(8));
-  Result<std::string> printed = printed_by(command, surroundings, home);
+  const auto output_of = [&](const kubernetes::Command& command) { return printed_by(command, surroundings, home); };
+  Result<std::string> printed = make_source(source, folder_of(platform))->render({images.kubernetes, output_of});
   CHAMBER_CHECK(servers::remove_tree(home));
   return printed;
 }
 
-void add_source(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
+void add_source(const kubernetes::SourceEntry& source, const kubernetes::PlatformFile& platform,
                 const kind::ImageCatalogue& images, const servers::Surroundings& surroundings,
                 kubernetes::Forecast& forecast) {
   const Result<void> added = [&]() -> Result<void> {
@@ -96,8 +78,8 @@ kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const
 
 }  // namespace
 
-std::vector<std::string> foreseen_images(const kubernetes::Source& source, const kubernetes::PlatformFile& platform,
-                                         const kind::ImageCatalogue& images,
+std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
+                                         const kubernetes::PlatformFile& platform, const kind::ImageCatalogue& images,
                                          const servers::Surroundings& surroundings) {
   kubernetes::Forecast forecast{known_components().recognisers};
   add_source(source, platform, images, surroundings, forecast);

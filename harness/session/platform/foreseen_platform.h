@@ -12,7 +12,7 @@ namespace chamber {
 [[nodiscard]] TeamPlatform foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings);
 
 // The images that one source is going to use, as far as its manifests tell.
-[[nodiscard]] std::vector<std::string> foreseen_images(const kubernetes::Source& source,
+[[nodiscard]] std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
                                                        const kubernetes::PlatformFile& platform,
                                                        const kind::ImageCatalogue& images,
                                                        const servers::Surroundings& surroundings);

@@ -123,11 +123,11 @@ TEST(TeamPlatform, ABrokenFormThatWouldLeaveTheirsWholeIsNotRun) {
 }
 
 // Of a platform file whose sources are the Vault that tests on Kubernetes have, and `more`.
-TeamPlatform foreseen_with(const std::vector<kubernetes::Source>& more) {
+TeamPlatform foreseen_with(const std::vector<kubernetes::SourceEntry>& more) {
   kubernetes::PlatformFile file{
       .file = home_folder() / "harness/cli/on_kind/platform.yaml", .kubernetes_nodes = 1, .sources = {}};
-  file.sources.push_back({{.kind = kubernetes::Source::Kind::kManifests, .what = "vault_of_others.yaml"}, {}});
-  for (const kubernetes::Source& source : more) file.sources.push_back({source, {}});
+  file.sources.push_back({{.kind = kubernetes::SourceEntry::Kind::kManifests, .what = "vault_of_others.yaml"}, {}});
+  for (const kubernetes::SourceEntry& source : more) file.sources.push_back({source, {}});
   return foresee(file, {});
 }
 

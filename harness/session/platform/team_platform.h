@@ -1,15 +1,12 @@
-// A team's own platform in a cell's cluster: what is put there, and what was found.
+// A team's own platform in a cell's cluster: what was found, and its record in the cell's folder.
 #pragma once
 
 #include <filesystem>
-#include <functional>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "fixtures/kubernetes/platform_file.h"
-#include "harness/base/clock.h"
 #include "harness/base/result.h"
 #include "harness/cell/found.h"
 
@@ -29,17 +26,5 @@ inline constexpr const char* kPlatformFile = "platform.json";
 [[nodiscard]] Result<void> remember(const TeamPlatform& platform, const std::filesystem::path& cell);
 // Nothing when every component of the cell is ours.
 [[nodiscard]] Result<std::optional<TeamPlatform>> platform_in(const std::filesystem::path& cell);
-
-// The message that has the cluster's keeper install it (fixtures/kind/cluster/cluster_keeper.h). kInput when a tool is
-// missing. The user's `kubectl` counts; ours, in the folder `tools`, where he has none.
-[[nodiscard]] Result<nlohmann::json> install_message(const kubernetes::PlatformFile& platform,
-                                                     const std::filesystem::path& kubeconfig,
-                                                     const std::filesystem::path& tools);
-
-// Waits until all that is recognised runs. kSystem with what is lacking, and why, when it doesn't by the deadline.
-// `meanwhile` is done between two looks.
-[[nodiscard]] Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform,
-                                                 const std::filesystem::path& kubeconfig, Deadline deadline,
-                                                 const std::function<Result<void>()>& meanwhile);
 
 }  // namespace chamber
