@@ -1,0 +1,145 @@
+// A team's own PostgreSQL, MinIO and ZITADEL: installed from a platform file, found, and tested by a shipped scenario.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "harness/base/test_capability.h"
+#include "harness/cli/on_kind/test_kind_cells.h"
+
+namespace chamber::test {
+namespace {
+
+using nlohmann::json;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsSupersetOf;
+using testing::StartsWith;
+
+// The text under `key` of each object in a list.
+std::vector<std::string> each(const json& list, const char* key) {
+  std::vector<std::string> texts;
+  for (const json& object : list) texts.push_back(object.at(key).get<std::string>());
+  return texts;
+}
+
+// Where the servers of a component came from, according to run.json: "minio/minio, helm/minio: 4 nodes".
+std::vector<std::string> origins_of(const json& record, const std::string& component) {
+  std::vector<std::string> origins;
+  for (const json& engine : record.at("engines")) {
+    if (engine.at("component") != component) continue;
+    origins.push_back(fmt::format("{}: {} nodes", engine.at("source").get<std::string>(), engine.at("nodes").size()));
+  }
+  return origins;
+}
+
+class TeamComponents : public KindCells {
+ protected:
+  // Copies NAME_of_others.yaml to NAME.yaml beside the platform file, with its ${…} values filled in.
+  void write_manifests(const std::string& name, int postgres_nodes = 1) {
+    const kind::ServerImage& postgres = images_.servers.at("postgresql");
+    const std::map<std::string, std::string> values{
+        {"${POSTGRES_IMAGE}", postgres.image},
+        {"${POSTGRES_BIN}", fs::path(postgres.programs.at("postgres")).parent_path().string()},
+        {"${POSTGRES_NODES}", std::to_string(postgres_nodes)},
+        {"${MINIO_IMAGE}", images_.servers.at("minio").image},
+        {"${STANDIN_IMAGE}", images_.servers.at("standin").image}};
+    std::string text = text_of("harness/cli/on_kind/" + name + "_of_others.yaml");
+    for (const auto& [placeholder, value] : values) {
+      for (auto at = text.find(placeholder); at != std::string::npos; at = text.find(placeholder, at + value.size())) {
+        text.replace(at, placeholder.size(), value);
+      }
+    }
+    write(name + ".yaml", text);
+  }
+
+  // Runs a scenario on one Kubernetes node with these sources, and expects that nothing is left.
+  Ended run_on(const std::string& sources, std::vector<std::string> arguments) {
+    arguments.insert(arguments.begin(), "run");
+    arguments.insert(arguments.end(), {"--on", write("platform.yaml", "kubernetes: {nodes: 1}\nsource:\n" + sources)});
+    Ended run = chamber(arguments);
+    const auto clean = nothing_more_than(before_);
+    EXPECT_TRUE(clean) << clean.error().message();
+    expect_tidy(only_folder());
+    return run;
+  }
+
+  [[nodiscard]] std::vector<std::string> passed_checks() const {
+    const json verdict = json_of(only_folder() / "verdict.json");
+    std::vector<std::string> checks;
+    for (const json& result : verdict.at("results")) {
+      if (result.at("judgement") == "pass") checks.push_back(result.at("check").get<std::string>());
+    }
+    return checks;
+  }
+};
+
+TEST_F(TeamComponents, APatroniClusterIsFoundAndFailsOver) {
+  write_manifests("postgres", 2);
+  // chamber waits for the standby to stream. Patroni makes it synchronous some seconds later, and promotes no other.
+  const Ended run = run_on(
+      "  - manifests: postgres.yaml\n"
+      "  - run: kubectl -n database wait --timeout=120s endpoints/orders-sync --for=create\n"
+      "  - run: kubectl -n database wait --timeout=60s endpoints/orders-sync "
+      "--for=jsonpath={.metadata.annotations.sync_standby}\n",
+      {"postgres-primary-host-lost", "--set", "stack.postgres.nodes=2"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(each(record.at("platform").at("found"), "text"),
+              IsSupersetOf({"postgres of patroni/patroni, kubernetes/, 2 nodes",
+                            "clients go to orders.database.svc:5432", "Patroni's configuration"}));
+  EXPECT_THAT(origins_of(record, "postgres"), ElementsAre("patroni/patroni, kubernetes/: 2 nodes"));
+  EXPECT_THAT(each(record.at("engines"), "component"), ElementsAre("postgres", "harness"))
+      << "the built-in etcd and HAProxy must not run";
+  EXPECT_GT(record.at("platform").at("stretched").get<double>(), 1);
+  EXPECT_THAT(record.at("platform").at("why_stretched").get<std::string>(), HasSubstr("ttl is 10 s"));
+  EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("postgres-"), StartsWith("postgres-")));
+  EXPECT_THAT(passed_checks(), IsSupersetOf({"no_lost_acks postgres.append", "outage postgres.append",
+                                             "roles_changed postgres.primary", "faults proved", "nodes recovered"}));
+}
+
+TEST_F(TeamComponents, AMinioIsFoundAndServesOverAThinLink) {
+  write_manifests("minio");
+  // No scenario that kills a node: if MinIO dies during a request, that object stays locked for up to two minutes, so
+  // the verdict depends on the moment of the kill.
+  const Ended run = run_on("  - manifests: minio.yaml\n", {"thin-link-to-objectstore"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(
+      each(record.at("platform").at("found"), "text"),
+      IsSupersetOf({"objectstore of minio/minio, helm/minio, 4 nodes", "clients go to files.storage.svc:9000"}));
+  EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("minio/minio, helm/minio: 4 nodes"));
+  EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("objectstore-")));
+  EXPECT_THAT(passed_checks(), IsSupersetOf({"no_lost_acks objectstore.put_get", "availability objectstore.put_get",
+                                             "faults proved", "nodes recovered"}));
+}
+
+// The pods run chamber's stand-in, not ZITADEL. This tests how chamber finds and drives a deployment shaped like
+// ZITADEL's chart, and says nothing about ZITADEL itself.
+TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLosesANode) {
+  write_manifests("postgres");
+  write_manifests("zitadel");
+  // Helm waits for the chart's setup Job, which is a hook. With plain manifests the platform file has to.
+  const Ended run = run_on(
+      "  - manifests: postgres.yaml\n  - manifests: zitadel.yaml\n"
+      "  - run: kubectl -n login wait --for=condition=complete --timeout=150s job/sso-setup\n",
+      {"identity-node-killed"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(each(record.at("platform").at("found"), "text"),
+              IsSupersetOf({"identity of zitadel/zitadel-charts, 2 nodes", "clients go to sso-zitadel.login.svc:8080",
+                            "it is asked as https://sso.team.test", "its database is orders.database.svc"}));
+  EXPECT_THAT(origins_of(record, "identity"), ElementsAre("zitadel/zitadel-charts: 2 nodes"));
+  EXPECT_THAT(origins_of(record, "postgres"), ElementsAre(StartsWith("patroni/patroni, kubernetes/")));
+  EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("identity-")));
+  EXPECT_THAT(passed_checks(), IsSupersetOf({"availability identity.token", "outage identity.token", "faults proved",
+                                             "nodes recovered"}));
+}
+
+}  // namespace
+}  // namespace chamber::test
