@@ -83,9 +83,7 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
                           }});
   }
   for (const language::LoadEntry& entry : plan.load) {
-    checks.push_back(
-        {fmt::format("{} {}", kServiceRestored, *entry.name()),
-         [load = *entry.name()](const History& history) { return check_service_restored(history, load); }});
+    checks.push_back(service_restored_check(*entry.name()));
   }
   for (Check& check : checks) {
     for (const language::SkippedInvariant& skipped : plan.skip_invariants) {

@@ -10,6 +10,7 @@
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"
 #include "harness/check/service/outage.h"
+#include "harness/check/service/service_restored.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {
@@ -64,6 +65,26 @@ TEST(Starvation, AMachineWithTimeExcusesNothing) {
   const Verdict verdict = judge_starved(builder, {outage(std::chrono::seconds(1))});
   EXPECT_EQ(verdict.overall, Judgement::kFail);
   EXPECT_EQ(result(verdict, "harness in time").judgement, Judgement::kPass);
+}
+
+// Nothing is served from `dead_from` to the end of the load at 10 s.
+Judgement restored_when_starved(std::int64_t dead_from, std::int64_t from, std::int64_t to) {
+  HistoryBuilder builder = steady_beside(dead_from, 10'000);
+  if (from < to) starve(builder, from, to);
+  return result(judge_starved(builder, {service_restored_check("w")}), "service restored w").judgement;
+}
+
+TEST(Starvation, ServiceThatWasNotRestoredOnAStarvedMachineIsInconclusive) {
+  EXPECT_EQ(restored_when_starved(2000, 1900, 10'100), Judgement::kInconclusive);
+  EXPECT_EQ(restored_when_starved(0, 0, 10'100), Judgement::kInconclusive) << "nothing succeeded";
+  EXPECT_EQ(restored_when_starved(2000, 2000, 9000), Judgement::kInconclusive) << "only 3 s were left to recover";
+}
+
+TEST(Starvation, ADeadServiceFailsIfItHadTheTimeToRecover) {
+  EXPECT_EQ(restored_when_starved(2000, 0, 0), Judgement::kFail);
+  EXPECT_EQ(restored_when_starved(2000, 2000, 4000), Judgement::kFail);
+  EXPECT_EQ(restored_when_starved(2000, 8000, 10'100), Judgement::kFail) << "only the end was starved";
+  EXPECT_EQ(restored_when_starved(10'000, 2000, 9000), Judgement::kPass) << "a pass stays a pass";
 }
 
 TEST(Starvation, AnOutageThatTheMachineExplainsIsInconclusive) {

@@ -121,4 +121,10 @@ CheckResult check_service_restored(const History& history, const std::string& wo
   return Restoration(history, workload).judge();
 }
 
+Check service_restored_check(const std::string& workload) {
+  return {.name = fmt::format("{} {}", kServiceRestored, workload),
+          .run = [workload](const History& history) { return check_service_restored(history, workload); },
+          .judges_time = true};
+}
+
 }  // namespace chamber

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "harness/check/run_checks.h"
 #include "harness/check/verdict.h"
 #include "harness/history/history.h"
 
@@ -17,5 +18,9 @@ inline constexpr std::string_view kServiceRestored = "service restored";
 // tried 20 times and never succeeded, also where each answer was a conflict; or a key got no answer to any final read.
 // inconclusive: a kind still fails, but the load ended too soon after the fault; or there are no operations.
 [[nodiscard]] CheckResult check_service_restored(const History& history, const std::string& workload);
+
+// The same for run_checks(). Operations time out on a machine that is starved of CPU, so a fail is inconclusive if it
+// does not hold without the starved time. It never becomes a pass.
+[[nodiscard]] Check service_restored_check(const std::string& workload);
 
 }  // namespace chamber
