@@ -14,7 +14,6 @@ namespace {
 constexpr std::size_t kKept = 1000;
 constexpr std::size_t kShown = 50;
 constexpr std::size_t kQuotedBytes = 80;
-constexpr std::size_t kNamesListed = 24;
 
 // Optimal string alignment: insert, delete, replace, and swap of two neighbours each cost one.
 std::size_t distance(std::string_view a, std::string_view b) {
@@ -106,9 +105,10 @@ std::string did_you_mean(std::string_view written, const std::vector<std::string
   const std::string near = closest(written, known);
   if (!near.empty()) return fmt::format("; did you mean {}?", quote(near));
   if (known.empty()) return {};
-  std::vector<std::string> listed(known.begin(), known.begin() + std::ptrdiff_t(std::min(known.size(), kNamesListed)));
+  // All of them: the one that the user needs may be the last.
+  std::vector<std::string> listed = known;
   std::sort(listed.begin(), listed.end());
-  return fmt::format("; known: {}{}", fmt::join(listed, ", "), listed.size() < known.size() ? ", …" : "");
+  return fmt::format("; known: {}", fmt::join(listed, ", "));
 }
 
 }  // namespace chamber::document

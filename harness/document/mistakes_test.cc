@@ -53,6 +53,13 @@ TEST(DidYouMean, FindsTheNearest) {
   EXPECT_EQ(did_you_mean("x", {}), "");
 }
 
+TEST(Mistakes, AListOfValidValuesIsNeverCutOff) {
+  std::vector<std::string> known;
+  for (int i = 0; i < 200; ++i) known.push_back("fault_" + std::to_string(i));
+  const std::string listed = did_you_mean("dns", known) + ",";
+  for (const std::string& name : known) EXPECT_NE(listed.find(" " + name + ","), std::string::npos) << name;
+}
+
 TEST(SourceText, SaysWhereAValueIsFrom) {
   EXPECT_EQ(Source{}.text(), "default");
   EXPECT_EQ(Source::said("default"), Source{});
