@@ -18,7 +18,7 @@ std::string in_attempt(const Attempt& attempt) {
     return fmt::format("{} of {} faults are proven", attempt.facts.faults_proved, attempt.facts.faults);
   }
   if (attempt.status == Status::kPassed && !attempt.facts.violations.empty()) {
-    return fmt::format("attempt {} passed and broke {}", attempt.number, attempt.facts.violations.front());
+    return fmt::format("attempt {} passed but violated {}", attempt.number, attempt.facts.violations.front());
   }
   return "";
 }
@@ -31,7 +31,7 @@ std::string in_numbers(const CaseResult& test) {
     before = attempt.number;
   }
   const auto known = static_cast<int>(test.attempts.size()) + test.interrupted;
-  return before > known ? fmt::format("it has an attempt {}, and tells of {}", before, known) : "";
+  return before > known ? fmt::format("it has an attempt {}, but counts {}", before, known) : "";
 }
 
 std::string in_case(const CaseResult& test) {
@@ -42,7 +42,7 @@ std::string in_case(const CaseResult& test) {
   // Chamber 0.1.0 let a later attempt make up for anything, and called not run what another machine had run.
   const bool old = test.status == last || (test.status == Status::kNotRun && !test.why.empty());
   if (!old && test.status != status_of(test.attempts)) {
-    return fmt::format("it is {}, and its last attempt {}", to_string(test.status), to_string(last));
+    return fmt::format("it is {}, but its last attempt {}", to_string(test.status), to_string(last));
   }
   for (const Attempt& attempt : test.attempts) {
     if (std::string wrong = in_attempt(attempt); !wrong.empty()) return wrong;
@@ -54,7 +54,7 @@ std::string in_case(const CaseResult& test) {
 std::string in_sum(const nlohmann::json& object, const std::string& key, std::uint64_t found) {
   const auto written = object.find(key);
   if (written == object.end() || *written == found) return "";
-  return fmt::format("it says {}: {}, and its cases come to {}", key, written->dump(), found);
+  return fmt::format("it says {}: {}, but its cases add up to {}", key, written->dump(), found);
 }
 
 std::string in_sums(const MatrixResult& result, const nlohmann::json& written) {
@@ -90,13 +90,13 @@ std::string cases_digest(const MatrixResult& result) {
 std::string contradiction(const MatrixResult& result, const nlohmann::json& written) {
   std::set<std::string_view> ids;
   for (const CaseResult& test : result.cases) {
-    if (!ids.insert(test.id).second) return fmt::format("the case {} is there twice", test.id);
+    if (!ids.insert(test.id).second) return fmt::format("the case {} appears twice", test.id);
     if (const std::string wrong = in_case(test); !wrong.empty()) return fmt::format("{}: {}", test.id, wrong);
   }
   if (std::string wrong = in_sums(result, written); !wrong.empty()) return wrong;
   // Chamber 0.1.0 wrote none.
   const std::string digest = written.value("cells_digest", "");
-  return digest.empty() || digest == cases_digest(result) ? "" : "its cases are not all that it was written with";
+  return digest.empty() || digest == cases_digest(result) ? "" : "its cases do not match their digest";
 }
 
 }  // namespace chamber::matrix

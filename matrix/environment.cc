@@ -85,24 +85,24 @@ Shape<Environments> environments_shape() {
       "a stack profile", {{"minimal", "One node of each."}, {"production", "As many as in production."}});
   const Shape<Environment> environment =
       document::Object<Environment>("an environment")
-          .required("about", &Environment::about, document::text(), "What it stands for.")
+          .required("about", &Environment::about, document::text(), "A description.")
           .optional("profile", &Environment::profile, profile,
-                    "How many nodes each component has; when left out, as many as the scenario says.")
+                    "The number of nodes of each component; default: as in the scenario.")
           .optional("settings", &Environment::settings, settings_shape(), "Settings of components.");
   const Shape<Components> components = document::choice<Components>(
       "which components", {{"named", Components::kNamed, "Those that the scenario names, and what they need."},
                            {"all", Components::kAll, "All of the profile."}});
   const Shape<Configuration> configuration =
       document::Object<Configuration>("a configuration")
-          .required("about", &Configuration::about, document::text(), "What it stands for.")
-          .required("components", &Configuration::components, components, "Which components there are.")
+          .required("about", &Configuration::about, document::text(), "A description.")
+          .required("components", &Configuration::components, components, "The components to start.")
           .optional("settings", &Configuration::settings, settings_shape(), "Settings of components.");
   const Shape<std::string> name = document::label("a name");
   return document::Object<Environments>("a file of environments")
       .optional("environments", &Environments::environments,
                 document::map_of(name, environment, "a map of environments"), "Node counts and settings.")
       .optional("configurations", &Environments::configurations,
-                document::map_of(name, configuration, "a map of configurations"), "Which components there are.")
+                document::map_of(name, configuration, "a map of configurations"), "The components to start.")
       .at_least_one_of({"environments", "configurations"});
 }
 

@@ -75,14 +75,14 @@ std::optional<Selector> read_selector(const Node& node, Mistakes& mistakes, cons
   for (const document::Entry& entry : node.entries) {
     if (other(entry.key)) continue;
     if (!is_axis(entry.key)) {
-      mistakes.add(entry.key_source, fmt::format("{} is no axis{}", document::quote(entry.key),
+      mistakes.add(entry.key_source, fmt::format("{} is not an axis{}", document::quote(entry.key),
                                                  document::did_you_mean(entry.key, plain_axes())));
       continue;
     }
     if (auto values = values_shape().read(entry.value, mistakes)) selector.values[entry.key] = *std::move(values);
   }
   if (mistakes.count() == before && selector.values.empty()) {
-    mistakes.add(node.source, "no axis is named, so that it would be every case; name at least one");
+    mistakes.add(node.source, "no axis is named, so every case would match; name at least one");
   }
   if (mistakes.count() != before) return std::nullopt;
   return selector;
@@ -132,14 +132,15 @@ Shape<Axes> axes_shape() {
   initial.substrate = {{"local", {}}};
   initial.phase = {{kComplete, {}}};
   return Object<Axes>("a map of axes", "A case has one value of each.", initial)
-      .required("environment", &Axes::environment, axis, "Of matrix/environments.yaml.")
-      .required("configuration", &Axes::configuration, axis, "Of matrix/environments.yaml.")
+      .required("environment", &Axes::environment, axis, "Names from matrix/environments.yaml.")
+      .required("configuration", &Axes::configuration, axis, "Names from matrix/environments.yaml.")
       .optional("substrate", &Axes::substrate, axis,
-                "What nodes run on: local, kind, or a platform file as `chamber run --on` takes it.")
+                "Where the nodes run: local, kind or a platform file, as in `chamber run --on`.")
       .optional("versions", &Axes::versions, versions, "An axis version.COMPONENT for each component that is named.")
-      .optional("phase", &Axes::phase, axis, "complete, or a phase on its own, up to whose gate the stack is brought.")
-      .optional(kSystem, &Axes::system, axis,
-                "healthy, or broken: as the scenario says in fails_when; such a case passes when that is noticed.")
+      .optional("phase", &Axes::phase, axis, "complete, or a bring-up phase to stop after.")
+      .optional(
+          kSystem, &Axes::system, axis,
+          "healthy, or broken as in the scenario's fails_when; a broken case passes if its checks detect the breakage.")
       .required("scenario", &Axes::scenario, axis, "family/name, or family/* for a family.");
 }
 
@@ -156,9 +157,10 @@ Shape<Matrix> matrix_shape() {
           .required("then", &Constraint::consequence, selector, "What they must be.")
           .required("because", &Constraint::because, value_shape(), "Why, in a few words.");
   const Shape<Sample> sample =
-      Object<Sample>("a sample", "So many of the cases, drawn from a seed; those that are required or included stay.")
+      Object<Sample>("a sample",
+                     "A random sample of the cases, chosen from a seed. Required and included cases always stay.")
           .required("cells", &Sample::cases, document::whole({1, kMostCases}), "How many.")
-          .required("seed", &Sample::seed, document::seed_number(), "Another seed draws others.");
+          .required("seed", &Sample::seed, document::seed_number(), "Another seed chooses other cases.");
   const Shape<Priority> priority =
       Object<Priority>("a priority")
           .required("of", &Priority::cases, selector, "Which cases.")
@@ -170,25 +172,24 @@ Shape<Matrix> matrix_shape() {
           .optional("limit", &Running::limit, document::duration({std::chrono::seconds(1), std::chrono::hours(48)}),
                     "The longest that a case may take.")
           .optional("share_cells", &Running::share_cells, document::flag(),
-                    "Cases with the same stack run one after the other in one living cell, which saves their "
-                    "bring-ups; what one leaves changed the next one finds.");
+                    "Cases with the same stack run one after another in one cell. This saves their bring-ups, but each "
+                    "case sees the changes of the previous one.");
   return Object<Matrix>("a matrix")
       .required("name", &Matrix::name, document::label("a matrix's name"), "The file's name without .yaml.")
       .required("about", &Matrix::about, document::text(), "What it is for, in one sentence.")
       .required("axes", &Matrix::axes, axes_shape(), "")
       .optional("cover", &Matrix::cover, cover, "Which of the combinations.")
       .optional("include", &Matrix::include, document::list_of(selector, "a list of cases", 0, kMostRules),
-                "Cases that are there whatever the cover and the sample leave out.")
+                "Cases that always run, regardless of the cover and the sample.")
       .optional("exclude", &Matrix::exclude,
-                document::list_of(exclusion_shape(), "a list of exclusions", 0, kMostRules),
-                "Cases that are not wanted.")
+                document::list_of(exclusion_shape(), "a list of exclusions", 0, kMostRules), "Cases to exclude.")
       .optional("constraints", &Matrix::constraints,
                 document::list_of(constraint, "a list of constraints", 0, kMostRules), "What must go together.")
       .optional("sample", &Matrix::sample, sample, "")
       .optional("priorities", &Matrix::priorities, document::list_of(priority, "a list of priorities", 0, kMostRules),
-                "The last that fits counts.")
+                "The last match counts.")
       .optional("required", &Matrix::required, document::list_of(selector, "a list of cases", 0, kMostRules),
-                "Cases that a release can't do without; all when there is no such list.")
+                "Cases that a release requires; default: all.")
       .optional("run", &Matrix::run, run, "");
 }
 

@@ -9,17 +9,19 @@ namespace {
 Result<void> check_shard(const Plan& plan, const ShardResult& shard, std::map<int, std::string>& seen, int of) {
   const MatrixResult& result = shard.result;
   if (result.digest != plan.digest()) {
-    return fail(ErrorKind::kInput, "{} is of matrix {} with plan {}; the others are of {} with plan {}", shard.name,
-                result.matrix, result.digest, plan.matrix, plan.digest());
+    return fail(
+        ErrorKind::kInput,
+        "{} belongs to matrix {} with plan {}, but the others to {} with plan {}; merge only shards of one plan",
+        shard.name, result.matrix, result.digest, plan.matrix, plan.digest());
   }
   if (result.of != of) {
-    return fail(ErrorKind::kInput, "{} is shard {}/{}, and another is one of {}", shard.name, result.shard, result.of,
-                of);
+    return fail(ErrorKind::kInput, "{} is shard {}/{}, but another is one of {}; merge only shards of one run",
+                shard.name, result.shard, result.of, of);
   }
   const auto [first, fresh] = seen.emplace(result.shard, shard.name);
   if (!fresh) {
-    return fail(ErrorKind::kInput, "{} and {} are both shard {}/{}: each case is to be counted once", first->second,
-                shard.name, result.shard, of);
+    return fail(ErrorKind::kInput, "{} and {} are both shard {}/{}; pass each shard once", first->second, shard.name,
+                result.shard, of);
   }
   return {};
 }
@@ -62,7 +64,7 @@ Result<MatrixResult> merge(const Plan& plan, std::vector<ShardResult> shards) {
     const auto found = cases.find(test.id);
     if (found == cases.end()) {
       merged.cases.push_back(result_of(test, {}));
-      merged.cases.back().why = "no shard brought a result of it";
+      merged.cases.back().why = "no shard has a result for it";
       continue;
     }
     merged.cases.push_back(std::move(found->second));

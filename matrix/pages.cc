@@ -25,7 +25,7 @@ void look_for_pages(MatrixResult& result, const fs::path& folder) {
       const bool had_result = !attempt.facts.command.empty();
       if (!had_result || is_there(folder / attempt.folder)) continue;
       result.notes.push_back(
-          fmt::format("The run of {} (attempt {}) is not there any more: {}", test.id, attempt.number, attempt.folder));
+          fmt::format("The run of {} (attempt {}) no longer exists: {}", test.id, attempt.number, attempt.folder));
       attempt.folder.clear();
     }
   }

@@ -61,7 +61,7 @@ Shape<Facts> facts_shape() {
       .required("engines", &F::engines, texts(), "")
       .required("stand_ins", &F::stand_ins, texts(), "")
       .optional("violations", &F::violations, texts(),
-                "Checks of safety that failed; no later attempt makes up for them.")
+                "Safety checks that failed; a later attempt does not cancel them.")
       .required("seed", &F::seed, count<std::uint64_t>(), "")
       .required("command", &F::command, any_text(), "Repeats the run.")
       .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
@@ -99,9 +99,8 @@ Shape<CaseResult> case_shape() {
   add_derived<C, bool>(
       one, "flaky", flag(), [](const C& test) { return test.flaky(); }, "");
   return one
-      .required("interrupted", &C::interrupted, count<int>(),
-                "Attempts that the end of the runner cut short; they count for nothing.")
-      .optional("says", &C::says, any_text(), "Digest of what its scenario said; empty: its plan did not tell.")
+      .required("interrupted", &C::interrupted, count<int>(), "Attempts that were interrupted; they do not count.")
+      .optional("says", &C::says, any_text(), "Digest of its scenario; empty if the plan has none.")
       .required("attempts", &C::attempts, many(attempt_shape()), "");
 }
 
@@ -127,7 +126,7 @@ void add_sums(Object<MatrixResult>& matrix) {
       matrix, "verdict", any_text(), [](const M& one) { return std::string(one.verdict()); },
       "The exit code in a word.", false);
   add_derived<M, std::string>(matrix, "cells_digest", any_text(), cases_digest,
-                              "Of which cases these are: a result from which one was taken out is refused.", false);
+                              "Digest of the cases, which detects a removed case.", false);
 }
 
 Shape<MatrixResult> make_result_shape() {
@@ -158,18 +157,18 @@ Shape<MatrixResult> make_result_shape() {
       .required("of", &M::of, count<int>(), "1: the whole matrix.")
       .required("started", &M::started, any_text(), "RFC 3339, UTC.")
       .required("wall_s", &M::wall_s, amount(), "Of merged shards: of the longest.")
-      .required("jobs", &M::jobs, count<int>(), "The most cases that ran side by side.")
+      .required("jobs", &M::jobs, count<int>(), "The highest number of cases that ran in parallel.")
       .required("host", &M::host, host, "");
   add_sums(matrix);
-  return matrix.optional("interrupted", &M::interrupted, flag(), "Its user ended it before all was run.")
-      .optional("notes", &M::notes, texts(), "What a reader must know besides.")
+  return matrix.optional("interrupted", &M::interrupted, flag(), "The run was interrupted before all cases ran.")
+      .optional("notes", &M::notes, texts(), "Additional notes.")
       .required("cells", &M::cases, many(case_shape()), "The cases.")
-      .required("left_out", &M::left_out, many(left_out), "Combinations that are no cases.")
+      .required("left_out", &M::left_out, many(left_out), "Combinations that were excluded.")
       .required("pairs", &M::pairs, pairs, "")
       .rule([](const M& result, const document::Node& node, document::Mistakes& mistakes) {
         for (const CaseResult& test : result.cases) {
           if (test.values.size() == result.axes.size()) continue;
-          mistakes.add(node.source, test.id + ": as many values as axes belong here");
+          mistakes.add(node.source, test.id + ": expected one value per axis");
         }
       });
 }
@@ -286,12 +285,12 @@ Result<Attempt> attempt_from_json(const nlohmann::json& value, std::string_view 
 
 Result<MatrixResult> matrix_result_from_json(const nlohmann::json& value, std::string_view name) {
   MatrixResult result =
-      CHAMBER_TRY(read_json(result_shape(), value).context(fmt::format("{} is no result of a matrix", name)));
+      CHAMBER_TRY(read_json(result_shape(), value).context(fmt::format("{} is not a matrix result", name)));
   for (CaseResult& test : result.cases) {
     for (Attempt& attempt : test.attempts) add_violations(attempt);
   }
   if (const std::string wrong = contradiction(result, value); !wrong.empty()) {
-    return fail(ErrorKind::kInput, "{} contradicts itself: {}; right would be the file as `chamber matrix` wrote it",
+    return fail(ErrorKind::kInput, "{} contradicts itself: {}; use the unmodified file that `chamber matrix` wrote",
                 name, wrong);
   }
   for (CaseResult& test : result.cases) test.status = status_of(test.attempts);

@@ -54,21 +54,21 @@ TEST(MatrixResultFile, IsReadAsItWasWritten) {
 
 TEST(MatrixResultFile, IsRefusedWhenItContradictsItself) {
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["cells"][0]["attempts"][0]["status"] = "failed"; }),
-              HasSubstr("result.json contradicts itself: a: it is passed, and its last attempt failed"));
+              HasSubstr("result.json contradicts itself: a: it is passed, but its last attempt failed"));
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["cells"].erase(1); }),
-              HasSubstr("it says passed: 2, and its cases come to 1"));
+              HasSubstr("it says passed: 2, but its cases add up to 1"));
   EXPECT_THAT(refusal([](nlohmann::json& file) {
                 file["cells"].erase(2);
                 file["counts"]["not run"] = 0;
                 file["exit_code"] = 0;
               }),
-              HasSubstr("its cases are not all that it was written with"));
+              HasSubstr("its cases do not match their digest"));
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["cells"][1]["attempts"].erase(0); }),
-              HasSubstr("b: it has an attempt 2, and tells of 1"));
+              HasSubstr("b: it has an attempt 2, but counts 1"));
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["cells"][0]["attempts"].clear(); }),
               HasSubstr("a: it is passed and has no attempt"));
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["cells"].push_back(file["cells"][0]); }),
-              HasSubstr("is there twice"));
+              HasSubstr("appears twice"));
   EXPECT_THAT(refusal([](nlohmann::json& file) { file["exit_code"] = 0; }), HasSubstr("exit_code: 0"));
   EXPECT_THAT(refusal([](nlohmann::json& file) {
                 file["cells"][0]["attempts"][0]["facts"]["services"] = {

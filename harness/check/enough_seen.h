@@ -11,6 +11,6 @@ namespace chamber {
   return 2 * looked_at <= all;
 }
 inline constexpr std::string_view kSeenTooLittle =
-    "; no more than half were looked at, so one that is wrong would as likely be missed as seen";
+    "; at most half were verified, so a wrong one could easily be missed";
 
 }  // namespace chamber

@@ -17,18 +17,18 @@ namespace chamber {
 namespace {
 
 constexpr std::array<JudgeModel, 12> kModels = {{
-    {"register", "linearizable: read, write, cas, delete of one value a key"},
-    {"kv", "linearizable: read, write, append of a text a key"},
-    {"set", "linearizable: add, remove, read of a set a key"},
-    {"queue", "linearizable: enqueue, dequeue of a first-in-first-out queue a key"},
-    {"multi-register", "linearizable: transactions of writes and reads of values, over all keys at once"},
-    {"list-append", "transactions of appends and reads of lists, at --level"},
-    {"rw-register", "transactions of writes and reads of values, at --level"},
+    {"register", "linearizable: read, write, cas and delete of one value per key"},
+    {"kv", "linearizable: read, write and append of one string per key"},
+    {"set", "linearizable: add, remove and read of one set per key"},
+    {"queue", "linearizable: enqueue and dequeue of one FIFO queue per key"},
+    {"multi-register", "linearizable: transactions that read and write several keys"},
+    {"list-append", "transactions that append to and read lists, at --level"},
+    {"rw-register", "transactions that read and write values, at --level"},
     {"bank", "transfers and reads of all balances: the total never changes"},
-    {"set-full", "every element that was added, through all reads: lost, stale, recovered, time to be visible"},
-    {"monotonic-reads", "what a client has seen it never sees undone"},
-    {"staleness", "how old what was read is"},
-    {"no-lost-acks", "what was acknowledged is in the final reads, once"},
+    {"set-full", "tracks every added element through all reads: lost, stale, recovered, time until visible"},
+    {"monotonic-reads", "a client never reads an older state than it has already seen"},
+    {"staleness", "the age of the data that reads return"},
+    {"no-lost-acks", "every acknowledged write is in the final reads exactly once"},
 }};
 
 std::string names() {
@@ -55,8 +55,7 @@ Result<Check> judge_of(const JudgeOptions& options) {
   if (name == "list-append" || name == "rw-register") {
     const auto level = isolation_from(options.level);
     if (!level) {
-      return fail(ErrorKind::kInput, "there is no isolation level '{}'; right would be one of {}", options.level,
-                  isolation_names());
+      return fail(ErrorKind::kInput, "unknown isolation level '{}'; use one of {}", options.level, isolation_names());
     }
     const TransactionOptions asked{.workload = options.workload, .level = *level, .limits = options.limits};
     const auto check = name == "list-append" ? check_list_append : check_rw_register;
@@ -80,7 +79,7 @@ Result<Check> judge_of(const JudgeOptions& options) {
   if (name == "no-lost-acks") {
     return Check{title, [=](const History& h) { return check_no_lost_acks(h, {.workload = workload}); }};
   }
-  return fail(ErrorKind::kInput, "there is no model '{}'; right would be one of {}", name, names());
+  return fail(ErrorKind::kInput, "unknown model '{}'; use one of {}", name, names());
 }
 
 }  // namespace chamber

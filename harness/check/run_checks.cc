@@ -24,7 +24,7 @@ CheckResult run_one(const History& history, const Check& check) {
     result.summary = fmt::format("the check itself failed: {}", error.what());
   } catch (...) {
     result = {};
-    result.summary = "the check itself failed with something that is no exception";
+    result.summary = "the check itself failed with an unknown exception";
   }
   result.check = check.name;
   result.took = now() - started;
@@ -60,23 +60,23 @@ class Excuses {
     if (!check.judges_time || result.judgement != Judgement::kFail) return;
     if (!free_) free_ = with_free_clients(history_);
     if (free_->waited > 0 && excuses(check, result, free_->history, kClients)) {
-      result.summary += "; but that can be the harness, which had too few clients";
+      result.summary += "; but the cause may be the harness, which had too few clients";
       return;
     }
     if (can_explain(starved_, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, starved_, check.error_of_time), kMachine)) {
-      result.summary += "; but that can be the machine, which was starved of CPU";
+      result.summary += "; but the cause may be the machine, which was starved of CPU";
       return;
     }
     if (!shared_.empty() && check.judges_latency &&
         excuses(check, result, with_own_processors(free_->history, shared_), kProcessors)) {
-      result.summary += "; but that can be the machine, whose processors the servers had to share";
+      result.summary += "; but the cause may be the machine, whose CPUs the servers had to share";
       return;
     }
     if (can_explain(crowded_, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time, no_server_),
                 kCrowd)) {
-      result.summary += "; but that can be the machine, which has too few processors for this stack";
+      result.summary += "; but the cause may be the machine, which has too few CPUs for this stack";
     }
   }
 
@@ -85,7 +85,7 @@ class Excuses {
     if (!shared_.empty()) {
       Duration sum{};
       for (const SlowStretch& stretch : shared_) sum += stretch.to - stretch.from;
-      result.summary += fmt::format("; servers shared its processors for {}", human(sum));
+      result.summary += fmt::format("; servers competed for CPUs for {}", human(sum));
     }
     if (free_ && free_->waited > 0) {
       result.summary +=
@@ -94,16 +94,15 @@ class Excuses {
     if (excused_.empty()) return result;
     result.judgement = Judgement::kInconclusive;
     result.summary +=
-        fmt::format("; {} check{} can't be told from that", excused_.size(), excused_.size() == 1 ? "" : "s");
-    for (const std::string& check : excused_) result.evidence.push_back("not judged because of it: " + check);
+        fmt::format("; this makes {} check{} inconclusive", excused_.size(), excused_.size() == 1 ? "" : "s");
+    for (const std::string& check : excused_) result.evidence.push_back("inconclusive because of it: " + check);
     return result;
   }
 
  private:
   static constexpr std::string_view kClients = "without waiting for a client";
-  static constexpr std::string_view kProcessors = "with a processor for each thread that was ready";
-  static constexpr std::string_view kCrowd =
-      "without the time in which a server had less than a quarter of a processor";
+  static constexpr std::string_view kProcessors = "with a CPU for each runnable thread";
+  static constexpr std::string_view kCrowd = "without the time in which a server had less than a quarter of a CPU";
   static constexpr std::string_view kMachine = "without the time in which the machine was starved of CPU";
 
   // A time limit can be exceeded by no more than the stretches lasted.

@@ -128,9 +128,8 @@ CheckResult check_nodes_recovered(const History& history) {
   }
   const bool all = result.evidence.empty();
   result.judgement = all ? Judgement::kPass : Judgement::kFail;
-  result.summary =
-      all ? fmt::format("after each of {} faults", ended)
-          : fmt::format("after {} of {} faults a node did not do its work again", result.evidence.size(), ended);
+  result.summary = all ? fmt::format("all nodes recovered after each of {} faults", ended)
+                       : fmt::format("a node did not recover after {} of {} faults", result.evidence.size(), ended);
   return result;
 }
 
@@ -152,7 +151,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
     const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));
     can_tell = can_tell && !before.empty() && event_of(history, fault, EventKind::kFaultProved) != nullptr;
     if (before.empty()) {
-      result.evidence.push_back(fmt::format("{}: nobody was seen as {}", which, role));
+      result.evidence.push_back(fmt::format("{}: no node was seen as {}", which, role));
     } else if (change == nullptr) {
       result.evidence.push_back(fmt::format("{}: {} stayed {}", which, before, role));
     } else {
@@ -203,12 +202,12 @@ CheckResult check_upheld(const History& history, const std::string& kind) {
     for (std::string line; std::getline(lines, line);) result.evidence.push_back(line);
   }
   if (result.operations == 0) {
-    result.summary = "nothing was looked at";
+    result.summary = "nothing was verified";
     return result;
   }
   result.judgement = broken == 0 ? Judgement::kPass : Judgement::kFail;
-  result.summary = broken == 0 ? fmt::format("each of {} promises was held", result.operations)
-                               : fmt::format("{} of {} promises were broken", broken, result.operations);
+  result.summary = broken == 0 ? fmt::format("all {} guarantees held", result.operations)
+                               : fmt::format("{} of {} guarantees were violated", broken, result.operations);
   return result;
 }
 
@@ -222,7 +221,7 @@ CheckResult check_roles_kept(const History& history, const std::string& role) {
   }
   const std::string_view before = holder(history, role, faults.front().from);
   if (before.empty()) {
-    result.summary = fmt::format("nobody was seen as {} before the first fault", role);
+    result.summary = fmt::format("no node was seen as {} before the first fault", role);
     return result;
   }
   result.judgement = Judgement::kPass;
@@ -261,9 +260,9 @@ CheckResult check_clock_steady(const History& history) {
   }
   if (result.evidence.empty()) {
     result.judgement = Judgement::kPass;
-    result.summary = "the harness's clock was not seen to jump";
+    result.summary = "the harness's clock did not jump";
   } else {
-    result.summary = "the harness's clock jumped: no time in the history can be believed";
+    result.summary = "the harness's clock jumped, so the times in the history are unreliable";
   }
   return result;
 }
@@ -276,7 +275,7 @@ CheckResult check_history_complete(const History& history) {
     result.judgement = Judgement::kPass;
     result.summary = fmt::format("{} operations, {} events", history.operations.size(), history.events.size());
   } else {
-    result.summary = fmt::format("the history is whole up to {} only: {}", history.when(history.complete_until),
+    result.summary = fmt::format("the history is complete only up to {}: {}", history.when(history.complete_until),
                                  history.incomplete_reason);
   }
   return result;

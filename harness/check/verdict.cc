@@ -40,7 +40,7 @@ doc::Shape<Bar> bar_shape() {
       .required("label", &Bar::label, doc::any_text(), "")
       .required("start_ns", &Bar::start, nanoseconds(), "")
       .required("outcome", &Bar::outcome, doc::any_text(), "");
-  doc::add_nullable(bar, "end_ns", &Bar::end, nanoseconds(), "null: it never came back.");
+  doc::add_nullable(bar, "end_ns", &Bar::end, nanoseconds(), "null: it got no response.");
   doc::add_nullable(bar, "rank", &Bar::rank, doc::count<std::uint32_t>(),
                     "Its place in the longest order that was found; null: it has none.");
   return bar;
@@ -49,12 +49,13 @@ doc::Shape<Bar> bar_shape() {
 doc::Shape<CheckResult> result_shape() {
   const auto bars = doc::many(bar_shape());
   const auto reason = doc::any_text();
-  doc::Object<CheckResult> result("what a check says");
+  doc::Object<CheckResult> result("the result of a check");
   result.required("check", &CheckResult::check, doc::any_text(), "")
       .required("judgement", &CheckResult::judgement, judgement_shape(), "")
       .required("summary", &CheckResult::summary, doc::any_text(), "")
       .required("evidence", &CheckResult::evidence, doc::texts(), "")
-      .required("operations", &CheckResult::operations, doc::count<std::uint64_t>(), "That were judged.")
+      .required("operations", &CheckResult::operations, doc::count<std::uint64_t>(),
+                "The number of operations checked.")
       .required("took_ns", &CheckResult::took, nanoseconds(), "")
       .optional("budget", &CheckResult::budget, budget_shape(), "")
       .field(

@@ -40,7 +40,7 @@ Result<json> bring_up(CellConnection& connection, const UpOptions& options, Dura
 }
 
 void say_up(const UpOptions& options, const std::string& id, const json& bring_up, Progress& progress) {
-  progress.line(critical_path_text(bring_up));
+  progress.brought_up(bring_up);
   if (options.common.json) {
     std::puts(json{{"cell", id}, {"bring_up", bring_up}}.dump().c_str());
   } else {
@@ -54,7 +54,7 @@ void say_up(const UpOptions& options, const std::string& id, const json& bring_u
 
 Result<int> up(const UpOptions& options) {
   CHAMBER_CHECK(check_phase(options.until));
-  Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+  Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
   if (!options.in.empty()) {
     const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
     CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));

@@ -54,7 +54,11 @@ PlanRun run_of(const ChaosOptions& options, const language::Plan& plan, const fs
 class Shrinking {
  public:
   Shrinking(const ChaosOptions& options, const language::Plan& plan, const PlanRunEnd& failed, Duration time)
-      : options_(options), plan_(plan), failed_(failed), until_(now() + time), progress_(style_of(options.common)) {}
+      : options_(options),
+        plan_(plan),
+        failed_(failed),
+        until_(now() + time),
+        progress_(style_of(options.common), options.common.verbose) {}
 
   Result<void> run() {
     const auto smallest = shrink(
@@ -147,7 +151,7 @@ Result<int> chaos(const ChaosOptions& options) {
   // On another machine the seed would bring the omitted faults back. A replay has exactly this plan everywhere.
   if (omitted.empty()) run.command = command_line(options, seed);
   const auto end = [&] {
-    Progress progress(style_of(options.common));
+    Progress progress(style_of(options.common), options.common.verbose);
     progress.line(fmt::format("seed {}: {} faults, {} quiet periods", seed, made.schedule.faults.size(),
                               made.schedule.quiet.size()));
     return run_in_own_cell(run, progress);
@@ -180,7 +184,7 @@ Result<int> replay(const ReplayOptions& options) {
   // A plan is larger than any scenario may be.
   const std::string text = CHAMBER_TRY(document::read_text(file, {.bytes = 16 << 20}));
   const auto plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
-  Progress progress(style_of(options.common));
+  Progress progress(style_of(options.common), options.common.verbose);
   const PlanRun run{.common = options.common,
                     .plan = plan,
                     .command = "chamber replay " + shell_word(folder.string()),

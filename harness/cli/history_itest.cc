@@ -51,7 +51,7 @@ TEST_F(HistoryFileTest, JepsensHistoryIsJudgedAsItIs) {
   const Ended began =
       chamber({"check", write("began.edn", "{:type :invoke :f :read}\n{:type :ok :f :read :value 9}\n")});
   EXPECT_EQ(began.code, 0) << began.out << began.err;
-  EXPECT_THAT(began.out, HasSubstr("key 0 is taken to hold 9 at first"));
+  EXPECT_THAT(began.out, HasSubstr("key 0 is assumed to start with 9"));
 }
 
 TEST_F(HistoryFileTest, AFailIsToldWithWhatPeopleOftenNoteWrongly) {
@@ -62,7 +62,7 @@ TEST_F(HistoryFileTest, AFailIsToldWithWhatPeopleOftenNoteWrongly) {
 {"process":1,"kind":"ok","value":638,"time_ns":4}
 )")});
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
-  EXPECT_THAT(ended.out, HasSubstr("failed.jsonl:1:1: write(0, 638) is noted as failed"));
+  EXPECT_THAT(ended.out, HasSubstr("failed.jsonl:1:1: write(0, 638) is recorded as"));
 }
 
 TEST_F(HistoryFileTest, GoesFromFormatToFormat) {
@@ -88,8 +88,8 @@ TEST_F(HistoryFileTest, WrongInputIsExplained) {
       write("queue.edn", "{:type :invoke, :f :enqueue, :value 1}\n{:type :ok, :f :enqueue, :value 1}");
   expect_input_error({"check", queue}, "say by which --model");
   expect_input_error({"check", root_ / "home"}, "history.bin");
-  expect_input_error({"check", file, "--model", "stack"}, "there is no model 'stack'");
-  expect_input_error({"check", file, "--model", "list-append", "--level", "perfect"}, "there is no isolation level");
+  expect_input_error({"check", file, "--model", "stack"}, "unknown model 'stack'");
+  expect_input_error({"check", file, "--model", "list-append", "--level", "perfect"}, "unknown isolation level");
   expect_input_error({"check", root_ / "none", "--model", "register"}, "none");
   expect_input_error({"check", write("bad.jsonl", "{\"process\":0}\n"), "--model", "register"}, "bad.jsonl:1:");
   expect_input_error({"check", write("bad", "CHAMBERH?"), "--model", "register"}, "bad");

@@ -57,13 +57,11 @@ TEST(Manual, HasEachCommandThatIsForPeople) {
   const std::string page = manual_page(app, "1.2.3");
   expect_commands(app, "chamber", page);
   EXPECT_THAT(page, HasSubstr(".TH \"CHAMBER\" 1 \"\" \"chamber 1.2.3\""));
-  EXPECT_THAT(page, HasSubstr("chamber \\- proves that"));
+  EXPECT_THAT(page, HasSubstr("chamber \\- injects faults"));
   EXPECT_THAT(page, HasSubstr("\\fBchamber run\\fR [\\fIoption\\fR ...] \\fIscenario\\fR\n"));
   EXPECT_THAT(page, HasSubstr("\\fBchamber matrix\\fR \\fIcommand\\fR\n"));
-  EXPECT_THAT(
-      page,
-      HasSubstr(
-          "\\fB\\-\\-on\\fR \\fISUBSTRATE\\fR\nWhat nodes run on: local, kind or a platform file (default: local)\n"));
+  EXPECT_THAT(page, HasSubstr("\\fB\\-\\-on\\fR \\fISUBSTRATE\\fR\nWhere the nodes run: local, kind or a platform file "
+                              "(default: local)\n"));
   EXPECT_THAT(page, Not(HasSubstr("\\-\\-runner"))) << "hidden";
   EXPECT_THAT(page, Not(HasSubstr("default: /"))) << "a path of the machine that wrote it";
 }

@@ -75,7 +75,7 @@ int run_command(const RunOptions& options) {
   }
   const auto plan = plan_of(options);
   if (!plan) return report_error(plan.error());
-  Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+  Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
   if (const std::string remark = language::name_remark(*plan); !remark.empty()) progress.line(remark);
   const PlanRun run{.common = options.common,
                     .plan = *plan,

@@ -38,14 +38,14 @@ Result<std::string> from_utf16(std::string_view bytes, const Utf16& form, std::s
     return fail(ErrorKind::kInput, "{}:{}: {}; save the file as UTF-8", name, place_in(text, text.size()), what);
   };
   for (std::size_t i = form.mark; i < bytes.size(); i += 2) {
-    if (i + 1 == bytes.size()) return wrong("this UTF-16 text ends within a character");
+    if (i + 1 == bytes.size()) return wrong("the UTF-16 text ends in the middle of a character");
     const char32_t unit = unit_at(i);
     if (!is_surrogate(unit)) {
       utf8::append(text, unit);
       continue;
     }
     const char32_t next = i + 3 < bytes.size() ? unit_at(i + 2) : 0;
-    if (!is_high_surrogate(unit) || !is_low_surrogate(next)) return wrong("half a character of UTF-16 stands here");
+    if (!is_high_surrogate(unit) || !is_low_surrogate(next)) return wrong("unpaired UTF-16 surrogate");
     utf8::append(text, joined_surrogates(unit, next));
     i += 2;
   }

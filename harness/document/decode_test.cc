@@ -40,10 +40,10 @@ TEST(Decode, KnowsHowProgramsSaveText) {
 
 TEST(Decode, TellsWhereUtf16IsDamaged) {
   EXPECT_EQ(decode(utf16(u"a\nb", false, true) + "c", "x.yaml").error().message(),
-            "x.yaml:2:2: this UTF-16 text ends within a character; save the file as UTF-8");
+            "x.yaml:2:2: the UTF-16 text ends in the middle of a character; save the file as UTF-8");
   const std::u16string half = {u'a', char16_t(0xD83D), u'b'};
   EXPECT_EQ(decode(utf16(half, true, true), "x.yaml").error().message(),
-            "x.yaml:1:2: half a character of UTF-16 stands here; save the file as UTF-8");
+            "x.yaml:1:2: unpaired UTF-16 surrogate; save the file as UTF-8");
   EXPECT_EQ(decode(utf16(half.substr(0, 2), true, true), "x").error().kind(), ErrorKind::kInput);
 }
 

@@ -30,7 +30,7 @@ Node node_of(const nlohmann::json& value, const std::string& path) {
 Shape<std::string> any_text() {
   const auto parse = [](const Node& node) -> Parsed<std::string> {
     if (node.quoted) return node.text;
-    return tl::unexpected(fmt::format("{} is no text; write it in quotes", node.text));
+    return tl::unexpected(fmt::format("{} is not a string; put it in quotes", node.text));
   };
   return scalar<std::string>("a text", Json{{"type", "string"}}, parse,
                              [](const std::string& text) { return Json(text); });
@@ -67,7 +67,7 @@ Shape<std::string> format_name(std::string format) {
   const auto read = [format](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     if (node.text == format) return format;
     mistakes.add(node.source,
-                 fmt::format("{} is not what this program reads; right would be {}", quote(node.text), quote(format)));
+                 fmt::format("the format {} is not supported; expected {}", quote(node.text), quote(format)));
     return std::nullopt;
   };
   return {"a format", Json{{"const", format}}, read, [format](const std::string&) { return Json(format); }};

@@ -52,7 +52,7 @@ template <typename N>
     const std::optional<std::uint64_t> value = wide.read(node, mistakes);
     if (!value) return std::nullopt;
     if (*value <= static_cast<std::uint64_t>(std::numeric_limits<N>::max())) return static_cast<N>(*value);
-    mistakes.add(node.source, fmt::format("{} is too much; at most {}", *value, std::numeric_limits<N>::max()));
+    mistakes.add(node.source, fmt::format("{} is too large; the maximum is {}", *value, std::numeric_limits<N>::max()));
     return std::nullopt;
   };
   return {"a whole number", count_schema(), read, [](const N& value) { return Json(value); }};

@@ -57,7 +57,7 @@ Error Mistakes::error() const {
     text += fmt::format("{}{}: {}", i == 0 ? "" : "\n", sorted[i].where.text(), sorted[i].what);
   }
   const std::size_t rest = sorted.size() - std::min(sorted.size(), kShown) + left_out_;
-  if (rest > 0) text += fmt::format("\nand {} more mistakes", rest);
+  if (rest > 0) text += fmt::format("\nand {} more errors", rest);
   return {ErrorKind::kInput, text};
 }
 

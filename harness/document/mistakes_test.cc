@@ -33,7 +33,7 @@ TEST(Mistakes, AreBounded) {
   for (int i = 1; i <= 5000; ++i) mistakes.add(at("a", i, 1), "wrong");
   const std::string text = mistakes.error().message();
   EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 50);
-  EXPECT_TRUE(text.ends_with("\nand 4950 more mistakes")) << text.substr(text.size() - 40);
+  EXPECT_TRUE(text.ends_with("\nand 4950 more errors")) << text.substr(text.size() - 40);
 }
 
 TEST(Quote, ShowsWhatATerminalWouldHide) {

@@ -89,8 +89,9 @@ std::string case_from_value(const Node& node, const std::string& what, const std
     std::vector<std::string> keys;
     for (const Entry& entry : node.entries) keys.push_back(entry.key);
     const std::string near = closest(key, keys);
-    mistakes.add(node.source, fmt::format("{} needs the key {}, one of: {}{}", what, quote(key), fmt::join(names, ", "),
-                                          near.empty() ? "" : fmt::format("; is {} meant to be it?", quote(near))));
+    mistakes.add(node.source,
+                 fmt::format("{} needs the key {}, one of: {}{}", what, quote(key), fmt::join(names, ", "),
+                             near.empty() ? "" : fmt::format("; is {} a misspelling of it?", quote(near))));
     return {};
   }
   if (tag->kind != Node::Kind::kScalar) {
@@ -98,8 +99,8 @@ std::string case_from_value(const Node& node, const std::string& what, const std
     return {};
   }
   if (std::find(names.begin(), names.end(), tag->text) == names.end()) {
-    mistakes.add(tag->source,
-                 fmt::format("{} is no value of {}{}", quote(tag->text), quote(key), did_you_mean(tag->text, names)));
+    mistakes.add(tag->source, fmt::format("{} is not a valid value of {}{}", quote(tag->text), quote(key),
+                                          did_you_mean(tag->text, names)));
     return {};
   }
   return tag->text;

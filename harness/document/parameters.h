@@ -89,7 +89,7 @@ Result<T> Parameters::get(std::string_view name) const {
   const Located<ParameterValue>* const value = find(name);
   if (value == nullptr) return fail(ErrorKind::kHarness, "there is no parameter \"{}\"", name);
   if (const T* const typed = std::get_if<T>(&value->value)) return *typed;
-  return fail(ErrorKind::kHarness, "the parameter \"{}\" is {}, which is of another type than asked for", name,
+  return fail(ErrorKind::kHarness, "the parameter \"{}\" is {}, which is not the expected type", name,
               to_text(value->value));
 }
 

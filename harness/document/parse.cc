@@ -83,7 +83,7 @@ class TreeBuilder : public YAML::EventHandler {
   [[nodiscard]] const Source* innermost() const { return open_.empty() ? nullptr : &open_.back().node.source; }
 
   void OnDocumentStart(const YAML::Mark& mark) override {
-    if (complete_) throw TooMuch{places_.at(mark), "a second document begins here; write one document in a file"};
+    if (complete_) throw TooMuch{places_.at(mark), "a second YAML document begins here; use one document per file"};
   }
   void OnDocumentEnd() override { complete_ = true; }
 
@@ -104,7 +104,7 @@ class TreeBuilder : public YAML::EventHandler {
     Node node = begin(mark, anchor, tag);
     // Escapes can make what the text itself may not hold, and yaml-cpp makes "\N" and "\_" single Latin-1 bytes.
     if (const auto bad = find_bad_byte(value)) {
-      mistakes_.add(node.source, fmt::format("an escape in this text is refused: {}", bad->what));
+      mistakes_.add(node.source, fmt::format("invalid escape sequence: {}", bad->what));
     }
     node.kind = Node::Kind::kScalar;
     node.text = value;
@@ -149,7 +149,7 @@ class TreeBuilder : public YAML::EventHandler {
     Node node = begin(mark, anchor, tag);
     node.kind = kind;
     if (open_.size() >= limits_.depth) {
-      throw TooMuch{node.source, fmt::format("more than {} lists and maps inside each other", limits_.depth)};
+      throw TooMuch{node.source, fmt::format("lists and maps are nested more than {} deep", limits_.depth)};
     }
     open_.push_back({std::move(node), {}, {}});
   }
@@ -184,7 +184,8 @@ class TreeBuilder : public YAML::EventHandler {
       return;
     }
     if (key.text.size() > limits_.key_bytes) {
-      mistakes_.add(key.source, fmt::format("a key of {} bytes; at most {}", key.text.size(), limits_.key_bytes));
+      mistakes_.add(key.source,
+                    fmt::format("the key is {} bytes long; the maximum is {}", key.text.size(), limits_.key_bytes));
       return;
     }
     if (key.text == "<<") {
@@ -193,8 +194,8 @@ class TreeBuilder : public YAML::EventHandler {
     }
     const auto [first, is_new] = map.known.emplace(key.text, key.source);
     if (!is_new) {
-      mistakes_.add(key.source, fmt::format("the key {} is there twice, first at {}; leave one of them out",
-                                            quote(key.text), first->second.text()));
+      mistakes_.add(key.source, fmt::format("duplicate key {}, first at {}; remove one of them", quote(key.text),
+                                            first->second.text()));
       return;
     }
     map.node.entries.push_back({std::move(key.text), std::move(key.source), std::move(value)});
@@ -216,7 +217,7 @@ std::string explain(const std::string& problem) {
     std::string_view right;
   };
   static const std::array kHints = {
-      Hint{YAML::ErrorMsg::END_OF_MAP, "line this key up with the others of its map, or put \": \" behind it"},
+      Hint{YAML::ErrorMsg::END_OF_MAP, "align this key with the others of its map, or put \": \" after it"},
       Hint{YAML::ErrorMsg::END_OF_MAP_FLOW, "close the { by a }, with commas between the entries"},
       Hint{YAML::ErrorMsg::END_OF_SEQ, "line the list's \"- \" up"},
       Hint{YAML::ErrorMsg::END_OF_SEQ_FLOW, "close the [ by a ], with commas between the items"},
@@ -241,7 +242,7 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   if (text.size() > limits.bytes) {
     mistakes.add(Places({}, name).at_byte(0),
-                 fmt::format("{} bytes are too many; at most {}", text.size(), limits.bytes));
+                 fmt::format("the document has {} bytes; the maximum is {}", text.size(), limits.bytes));
     return std::nullopt;
   }
   Places places(text, name);
@@ -266,7 +267,7 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
     return std::nullopt;
   }
   if (!builder.complete()) {
-    mistakes.add(places.at_byte(0), "there is nothing in this document");
+    mistakes.add(places.at_byte(0), "the document is empty");
     return std::nullopt;
   }
   return builder.take_root();
@@ -277,7 +278,7 @@ Result<std::string> read_text(const std::filesystem::path& file, const Limits& l
   const Fd fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (!fd.valid()) return fail(ErrorKind::kInput, "{}: {}", file.string(), errno_text(errno));
   struct stat status {};
-  if (::fstat(fd.get(), &status) != 0) return fail_errno(errno, "looking at {}", file.string());
+  if (::fstat(fd.get(), &status) != 0) return fail_errno(errno, "reading {}", file.string());
   if (!S_ISREG(status.st_mode)) return fail(ErrorKind::kInput, "{}: not a regular file", file.string());
   std::string text;
   std::array<char, 65536> part{};

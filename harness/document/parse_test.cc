@@ -66,13 +66,12 @@ TEST(Parse, SaysWhatIsNoYaml) {
             "a.yaml:2:3: not YAML (illegal map value): put text that holds \": \" in quotes, and check the "
             "indentation");
   EXPECT_EQ(complaint("a: \"x"), "a.yaml:1:6: not YAML (illegal EOF in scalar): close the quote");
-  EXPECT_EQ(complaint(""), "a.yaml:1:1: there is nothing in this document");
-  EXPECT_EQ(complaint("# only a comment\n"), "a.yaml:1:1: there is nothing in this document");
+  EXPECT_EQ(complaint(""), "a.yaml:1:1: the document is empty");
+  EXPECT_EQ(complaint("# only a comment\n"), "a.yaml:1:1: the document is empty");
 }
 
 TEST(Parse, RefusesWhatConfigurationDoesNotNeed) {
-  EXPECT_EQ(complaint("a: 1\nb: 2\na: 3"),
-            "a.yaml:3:1: the key \"a\" is there twice, first at a.yaml:1:1; leave one of them out");
+  EXPECT_EQ(complaint("a: 1\nb: 2\na: 3"), "a.yaml:3:1: duplicate key \"a\", first at a.yaml:1:1; remove one of them");
   EXPECT_EQ(complaint("a: &x 1\nb: *x"),
             "a.yaml:1:4: anchors (&name) are not allowed; write the value where it is used\n"
             "a.yaml:2:4: aliases (*name) are not allowed; write the value out");
@@ -80,7 +79,7 @@ TEST(Parse, RefusesWhatConfigurationDoesNotNeed) {
             "a.yaml:1:4: tags (\"tag:yaml.org,2002:python/object\") are not allowed; leave it out");
   EXPECT_EQ(complaint("{<<: {a: 1}}"), "a.yaml:1:2: merge keys (<<) are not allowed; write the values out");
   EXPECT_EQ(complaint("{[1]: 2}"), "a.yaml:1:2: a key must be a name, not a list");
-  EXPECT_EQ(complaint("a: 1\n---\nb: 2"), "a.yaml:2:1: a second document begins here; write one document in a file");
+  EXPECT_EQ(complaint("a: 1\n---\nb: 2"), "a.yaml:2:1: a second YAML document begins here; use one document per file");
 }
 
 TEST(Parse, RefusesBytesThatAreNoText) {
@@ -89,9 +88,9 @@ TEST(Parse, RefusesBytesThatAreNoText) {
   EXPECT_EQ(complaint("a: 1\nb: \xC3("), "a.yaml:2:4: byte 0xc3 is not UTF-8; save the file as UTF-8");
   EXPECT_EQ(complaint("\xFF\xFE\x61"), "a.yaml:1:1: byte 0xff is not UTF-8; save the file as UTF-8");
   EXPECT_EQ(complaint(R"(a: "x\0y")"),
-            "a.yaml:1:4: an escape in this text is refused: the control character 0x00 is not allowed; leave it out");
+            "a.yaml:1:4: invalid escape sequence: the control character 0x00 is not allowed; leave it out");
   EXPECT_EQ(complaint(R"(a: "x\Ny")"),
-            "a.yaml:1:4: an escape in this text is refused: byte 0x85 is not UTF-8; save the file as UTF-8");
+            "a.yaml:1:4: invalid escape sequence: byte 0x85 is not UTF-8; save the file as UTF-8");
   EXPECT_EQ(complaint(R"(a: "x\u00e9\ny")"), "");
   for (const char* overlong :
        {"\xC0\xAF", "\xE0\x80\xAF", "\xF0\x80\x80\xAF", "\xED\xA0\x80", "\xF4\x90\x80\x80", "\xE2\x82"}) {
@@ -100,10 +99,10 @@ TEST(Parse, RefusesBytesThatAreNoText) {
 }
 
 TEST(Parse, KeepsItsLimits) {
-  EXPECT_EQ(complaint("a: 123456789", {.bytes = 10}), "a.yaml:1:1: 12 bytes are too many; at most 10");
+  EXPECT_EQ(complaint("a: 123456789", {.bytes = 10}), "a.yaml:1:1: the document has 12 bytes; the maximum is 10");
   EXPECT_EQ(complaint("[1, 2, 3]", {.nodes = 3}), "a.yaml:1:8: more than 3 values in one document");
-  EXPECT_EQ(complaint("[[[1]]]", {.depth = 2}), "a.yaml:1:3: more than 2 lists and maps inside each other");
-  EXPECT_EQ(complaint("{abcdef: 1}", {.key_bytes = 5}), "a.yaml:1:2: a key of 6 bytes; at most 5");
+  EXPECT_EQ(complaint("[[[1]]]", {.depth = 2}), "a.yaml:1:3: lists and maps are nested more than 2 deep");
+  EXPECT_EQ(complaint("{abcdef: 1}", {.key_bytes = 5}), "a.yaml:1:2: the key is 6 bytes long; the maximum is 5");
 }
 
 TEST(Parse, SurvivesHostileShapes) {

@@ -24,10 +24,10 @@ template <typename T>
 Parsed<T> within(Parsed<T> value, const Bounds<T>& bounds) {
   if (!value) return value;
   if (*value < bounds.least) {
-    return tl::unexpected(fmt::format("{} is too little; at least {}", shown(*value), shown(bounds.least)));
+    return tl::unexpected(fmt::format("{} is too small; the minimum is {}", shown(*value), shown(bounds.least)));
   }
   if (*value > bounds.most) {
-    return tl::unexpected(fmt::format("{} is too much; at most {}", shown(*value), shown(bounds.most)));
+    return tl::unexpected(fmt::format("{} is too large; the maximum is {}", shown(*value), shown(bounds.most)));
   }
   return value;
 }
@@ -50,9 +50,9 @@ Json pattern_schema(std::string_view pattern, std::initializer_list<const char*>
 }
 
 Parsed<std::string> short_text(const Node& node, std::size_t most_bytes) {
-  if (node.text.empty()) return tl::unexpected(std::string("an empty text; write something or leave the key out"));
+  if (node.text.empty()) return tl::unexpected(std::string("the text is empty; write something or remove the key"));
   if (node.text.size() > most_bytes) {
-    return tl::unexpected(fmt::format("a text of {} bytes; at most {}", node.text.size(), most_bytes));
+    return tl::unexpected(fmt::format("the text is {} bytes long; the maximum is {}", node.text.size(), most_bytes));
   }
   return node.text;
 }
@@ -134,10 +134,10 @@ Shape<Rate> rate(Bounds<double> per_second) {
     if (!value) return value;
     const double found = value->per_second();
     if (found < per_second.least || value->count == 0) {
-      return tl::unexpected(fmt::format("{} is too little; at least {}/s", node.text, per_second.least));
+      return tl::unexpected(fmt::format("{} is too small; the minimum is {}/s", node.text, per_second.least));
     }
     if (found > per_second.most) {
-      return tl::unexpected(fmt::format("{} is too much; at most {}/s", node.text, per_second.most));
+      return tl::unexpected(fmt::format("{} is too large; the maximum is {}/s", node.text, per_second.most));
     }
     return value;
   };

@@ -62,8 +62,8 @@ TEST(Object, TellsAllMistakesInOneGo) {
             "a:1:1: an item needs the key \"name\": What it is called.\n"
             "a:1:2: unknown key \"nam\" in an item; did you mean \"name\"?\n"
             "a:1:16: \"5\" is not a rate; write a whole number per s, min or h, such as 200/s or 12/min\n"
-            "a:1:28: 1000 is too much; at most 100\n"
-            "a:1:40: 2h is too much; at most 1h\n"
+            "a:1:28: 1000 is too large; the maximum is 100\n"
+            "a:1:40: 2h is too large; the maximum is 1h\n"
             "a:1:52: \"gren\" is not a colour; did you mean \"green\"?\n"
             "a:1:58: unknown key \"size\" in an item; known: clients, colour, name, rate, wait");
   EXPECT_EQ(complaint(item_object().shape(), "[1]"), "a:1:1: expected an item, found a list");
@@ -151,10 +151,10 @@ TEST(Scalars, TellTextFromNumbers) {
   EXPECT_EQ(complaint(flag(), "\"true\""), "a:1:1: \"true\" is neither true nor false");
   EXPECT_EQ(*read(version_text(), "1.20").first, "1.20");
   EXPECT_EQ(*read(text(), "no").first, "no");
-  EXPECT_EQ(complaint(text(), "\"\""), "a:1:1: an empty text; write something or leave the key out");
-  EXPECT_EQ(complaint(text(3), "abcd"), "a:1:1: a text of 4 bytes; at most 3");
-  EXPECT_EQ(complaint(byte_size({{1}, {1024}}), "1MiB"), "a:1:1: 1MiB is too much; at most 1KiB");
-  EXPECT_EQ(complaint(rate({0.1, 10}), "0/s"), "a:1:1: 0/s is too little; at least 0.1/s");
+  EXPECT_EQ(complaint(text(), "\"\""), "a:1:1: the text is empty; write something or remove the key");
+  EXPECT_EQ(complaint(text(3), "abcd"), "a:1:1: the text is 4 bytes long; the maximum is 3");
+  EXPECT_EQ(complaint(byte_size({{1}, {1024}}), "1MiB"), "a:1:1: 1MiB is too large; the maximum is 1KiB");
+  EXPECT_EQ(complaint(rate({0.1, 10}), "0/s"), "a:1:1: 0/s is too small; the minimum is 0.1/s");
 }
 
 // Two kinds of shape told apart by a key.
@@ -182,9 +182,9 @@ TEST(Cases, ByValue) {
             "a:1:1: a square needs the key \"side\": Its size.\n"
             "a:1:16: unknown key \"radius\" in a square; known: draw, side");
   EXPECT_EQ(complaint(shape, "{draw: sqare, side: 3}"),
-            "a:1:8: \"sqare\" is no value of \"draw\"; did you mean \"square\"?");
+            "a:1:8: \"sqare\" is not a valid value of \"draw\"; did you mean \"square\"?");
   EXPECT_EQ(complaint(shape, "{darw: square, side: 3}"),
-            "a:1:1: a figure needs the key \"draw\", one of: circle, square; is \"darw\" meant to be it?");
+            "a:1:1: a figure needs the key \"draw\", one of: circle, square; is \"darw\" a misspelling of it?");
   EXPECT_EQ(complaint(shape, "{draw: [], side: 3}"), "a:1:8: expected one of circle, square, found a list");
   EXPECT_EQ(complaint(shape, "square"), "a:1:1: expected a figure, found \"square\"");
   EXPECT_EQ(shape.schema()["oneOf"].size(), 2U);

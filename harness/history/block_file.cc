@@ -14,7 +14,8 @@ Result<BlockFile> BlockFile::create(const std::filesystem::path& path, Instant o
   Fd fd(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!fd.valid()) {
     if (errno == EEXIST)
-      return fail(ErrorKind::kInput, "{}: exists already; a history is never overwritten", path.string());
+      return fail(ErrorKind::kInput, "{}: already exists, and a history is never overwritten; choose another path",
+                  path.string());
     return fail_errno(errno, "creating the history {}", path.string());
   }
   format::Bytes rest;

@@ -69,13 +69,13 @@ template <typename Take>
 Result<void> each_piece(std::string_view bytes, std::string_view name, const Take& take) {
   constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
   Inflater inflater(bytes);
-  if (!inflater.good()) return fail(ErrorKind::kHarness, "{}: zlib does not start", name);
+  if (!inflater.good()) return fail(ErrorKind::kHarness, "{}: zlib could not be initialised", name);
   std::size_t size = 0;
   for (std::string piece; !inflater.done(); piece.clear()) {
     const bool sound = inflater.more(piece, kPieceBytes);
     size += piece.size();
     if (!sound) {
-      return fail(ErrorKind::kInput, "{}: what gzip packed is damaged or cut behind {} bytes of text", name, size);
+      return fail(ErrorKind::kInput, "{}: the gzip data is damaged or truncated after {} bytes of text", name, size);
     }
     CHAMBER_CHECK(take(piece));
   }

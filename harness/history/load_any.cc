@@ -104,8 +104,7 @@ Result<Imported> read_text(std::string_view text, std::string_view name) {
     return import_jepsen(text, forms::Syntax::kEdn, name);
   }
   return fail(ErrorKind::kInput,
-              "{}:1:1: this is no history; that is the recorder's history.bin, JSON Lines, or Jepsen's history.edn",
-              name);
+              "{}:1:1: not a history; expected a run's history.bin, JSON Lines or Jepsen's history.edn", name);
 }
 
 Result<Imported> load_by_content(const std::filesystem::path& path) {
@@ -124,7 +123,7 @@ Result<Imported> load_by_content(const std::filesystem::path& path) {
     return Imported{CHAMBER_TRY(parse_history(std::as_bytes(std::span(bytes))).context(name)), {}, {}};
   }
   if (bytes.starts_with("JEPSEN")) {
-    return fail(ErrorKind::kInput, "{}: this is Jepsen's own store; the history.edn beside it is what is read", name);
+    return fail(ErrorKind::kInput, "{}: this is Jepsen's binary store; use the history.edn next to it", name);
   }
   const std::string text = CHAMBER_TRY(document::decode(std::move(bytes), name));
   return read_text(text, name);

@@ -71,11 +71,11 @@ TEST_F(LoadAny, KnowsTheFormatsApart) {
 }
 
 TEST_F(LoadAny, TellsWhatIsNoHistory) {
-  EXPECT_THAT(complaint("yaml", "name: x\n"), HasSubstr("yaml:1:1: this is no history"));
-  EXPECT_THAT(complaint("empty", ""), HasSubstr("this is no history"));
+  EXPECT_THAT(complaint("yaml", "name: x\n"), HasSubstr("yaml:1:1: not a history"));
+  EXPECT_THAT(complaint("empty", ""), HasSubstr("not a history"));
   EXPECT_THAT(complaint("latin", "{:process 0, :type :invoke, :f :write, :value \"\xE9\"}"),
               HasSubstr("latin:1:48: byte 0xe9 is not UTF-8"));
-  EXPECT_THAT(complaint("test.jepsen", "JEPSEN\1\2"), HasSubstr("the history.edn beside it is what is read"));
+  EXPECT_THAT(complaint("test.jepsen", "JEPSEN\1\2"), HasSubstr("use the history.edn next to it"));
   EXPECT_THAT(load_any(folder_ / "none").error().message(), HasSubstr("No such file"));
   EXPECT_THAT(load_any(folder_ / "").error().message(), HasSubstr("Is a directory"));
 }
@@ -85,10 +85,10 @@ TEST_F(LoadAny, WhatGzipPackedIsCheckedAndHasALimit) {
   for (int i = 0; i < 3000; ++i) text += kEdn;
   const std::string packed = gzipped(text);
   EXPECT_EQ(load("twice.gz", packed + gzipped(text))->history.operations.size(), 6000);
-  EXPECT_THAT(complaint("cut.gz", packed.substr(0, packed.size() / 2)), HasSubstr("damaged or cut"));
+  EXPECT_THAT(complaint("cut.gz", packed.substr(0, packed.size() / 2)), HasSubstr("damaged or truncated"));
   std::string damaged = packed;
   damaged[damaged.size() / 2] ^= 0x55;
-  EXPECT_THAT(complaint("damaged.gz", damaged), HasSubstr("damaged.gz: what gzip packed is damaged or cut"));
+  EXPECT_THAT(complaint("damaged.gz", damaged), HasSubstr("damaged.gz: the gzip data is damaged or truncated"));
   EXPECT_THAT(complaint("bomb.gz", gzipped(std::string(64 << 20, ' '))),
               HasSubstr("bomb.gz: it unpacks to more than 250 times its size"));
 }

@@ -52,7 +52,7 @@ class FileInput : public Input {
     Fd fd(open(path.c_str(), O_RDONLY | O_CLOEXEC));
     if (!fd.valid()) return fail(ErrorKind::kInput, "opening {}: {}", path.string(), errno_text(errno));
     struct stat status {};
-    if (fstat(fd.get(), &status) != 0) return fail_errno(errno, "looking at {}", path.string());
+    if (fstat(fd.get(), &status) != 0) return fail_errno(errno, "reading {}", path.string());
     if (!S_ISREG(status.st_mode)) return fail(ErrorKind::kInput, "{}: not a regular file", path.string());
     return FileInput(std::move(fd), path, static_cast<std::uint64_t>(status.st_size));
   }
@@ -146,7 +146,7 @@ Result<std::uint64_t> Assembler::header(Input& input) {
   history_.origin_wall = content.text();
   const auto origin = static_cast<std::int64_t>(low | high << 32);
   if (!content.good() || !content.at_end() || !format::time_fits(origin)) {
-    return fail(ErrorKind::kInput, "offset {}: the header makes no sense", format::kHeaderFixed);
+    return fail(ErrorKind::kInput, "offset {}: the header is invalid", format::kHeaderFixed);
   }
   history_.origin = Instant(Duration(origin));
   history_.complete_until = history_.origin;
@@ -251,7 +251,7 @@ Result<History> read_all(Input& input, const Visitor& visit) {
     const auto head = CHAMBER_TRY(input.take(format::kBlockHeader));
     if (head.empty()) break;
     if (assembler.ended()) {
-      damage = "bytes behind the end mark";
+      damage = "unexpected bytes after the end mark";
       break;
     }
     if (head.size() < format::kBlockHeader) {
@@ -273,7 +273,7 @@ Result<History> read_all(Input& input, const Visitor& visit) {
     } else if (crc32c(payload, seed) != checksum) {
       damage = "a block's checksum does not match";
     } else if (!assembler.block(static_cast<format::Block>(type), format::Cursor(payload))) {
-      damage = "a block's content makes no sense";
+      damage = "a block's content is invalid";
     } else {
       offset += format::kBlockHeader + length;
     }

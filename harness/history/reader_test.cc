@@ -99,7 +99,7 @@ TEST(Reader, BytesBehindTheEndAreTold) {
   const History history = parse(bytes).value();
   EXPECT_FALSE(history.complete);
   EXPECT_EQ(history.operations.size(), 5);
-  EXPECT_THAT(history.incomplete_reason, HasSubstr("behind the end mark"));
+  EXPECT_THAT(history.incomplete_reason, HasSubstr("after the end mark"));
 }
 
 TEST(Reader, WhatIsNoHistoryIsSaid) {

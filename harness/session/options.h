@@ -9,6 +9,7 @@ namespace chamber {
 // What every command takes.
 struct CommonOptions {
   bool json = false;
+  bool verbose = false;
   std::map<std::string, std::filesystem::path> servers;  // --server NAME=PATH
   std::filesystem::path runs;                            // --runs
   std::string results;                                   // --results: a URL or a folder; "none": nowhere

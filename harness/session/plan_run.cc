@@ -60,7 +60,7 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
     const auto facts = facts_of(component.clues);
     record.found.insert(record.found.end(), facts.begin(), facts.end());
   }
-  for (const auto& fact : record.found) progress.line(fmt::format("found: {} ({})", fact.text, fact.seen_in));
+  for (const auto& fact : record.found) progress.detail(fmt::format("found: {} ({})", fact.text, fact.seen_in));
   for (const auto& fact : record.remarks) progress.line(fmt::format("to be mended: {} ({})", fact.text, fact.seen_in));
   if (const std::string why_not = why_not_on(platform, run.plan); !why_not.empty()) {
     return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *run.plan.name,
@@ -115,7 +115,10 @@ Result<PlanRunEnd> conclude_run(const PlanRun& run, const fs::path& folder, cons
   if (run.common.json) {
     std::fputs((render_json(report) + "\n").c_str(), stdout);
   } else {
-    std::fputs(verdict_table(report, {.colour = isatty(STDOUT_FILENO) != 0, .is_broken = run.plan.is_broken}).c_str(),
+    std::fputs(verdict_table(report, {.colour = isatty(STDOUT_FILENO) != 0,
+                                      .is_broken = run.plan.is_broken,
+                                      .brief = !run.common.verbose})
+                   .c_str(),
                stdout);
     std::fputs(fmt::format("report: {}\n", (folder / kHtmlFile).string()).c_str(), stdout);
   }
@@ -149,7 +152,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
     const auto limit = std::chrono::duration_cast<std::chrono::seconds>(*plan.timeouts.start);
     const json up = CHAMBER_TRY(
         cell->connection().command({{"do", "up"}, {"until", until}, {"timeout_s", limit.count()}}, on_event));
-    progress.line(critical_path_text(up.at("bring_up")));
+    progress.brought_up(up.at("bring_up"));
     const Fd plan_text = CHAMBER_TRY(plan_file(plan));
     CHAMBER_TRY(cell->connection().command(run_message(run, run_folder, started), on_event, {plan_text.get()}));
     return {};

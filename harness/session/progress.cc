@@ -16,7 +16,8 @@ namespace chamber {
 namespace {
 
 // Seconds of load between two plain lines about it.
-constexpr double kPlainEvery = 10;
+constexpr double kPlainEvery = 60;
+constexpr double kVerbosePlainEvery = 10;
 
 // As much of a line as the terminal shows in one row: a wrapped one could not be erased again.
 std::string fit(std::string line) {
@@ -33,7 +34,8 @@ ProgressStyle default_progress_style() {
   return isatty(STDERR_FILENO) != 0 && !in_ci ? ProgressStyle::kTerminal : ProgressStyle::kPlain;
 }
 
-Progress::Progress(ProgressStyle style) : style_(style), begin_(now()) {}
+Progress::Progress(ProgressStyle style, bool verbose)
+    : style_(style), verbose_(verbose), begin_(now()), plain_after_s_(verbose ? 0 : kPlainEvery) {}
 
 Progress::~Progress() {
   clear();
@@ -81,6 +83,10 @@ void Progress::line(const std::string& text) {
   live();
 }
 
+void Progress::detail(const std::string& text) {
+  if (verbose_) line(text);
+}
+
 void Progress::event(const nlohmann::json& event) {
   if (style_ == ProgressStyle::kQuiet) return;
   if (style_ == ProgressStyle::kJson) {
@@ -104,11 +110,11 @@ void Progress::load(const nlohmann::json& event) {
   const double at = event.at("at_s");
   const double of = event.at("of_s");
   const auto faults = event.at("faults").get<std::vector<std::string>>();
-  const std::string hurt = faults.empty() ? "quiet" : fmt::format("{}", fmt::join(faults, "; "));
+  const std::string active = faults.empty() ? "no fault" : fmt::format("{}", fmt::join(faults, "; "));
   if (style_ == ProgressStyle::kTerminal) {
-    block_ = fit(fmt::format("{:6.1f}s  {:.0f} of {:.0f} s  {}", seconds(now() - begin_), at, of, hurt)) + "\n";
-    block_ += fit(fmt::format("{:>22} {:>7} {:>7} {:>8} {:>7} {:>6} {:>7} {:>7}", "", "ended/s", "wanted", "p99 ms",
-                              "flying", "fail", "unknown", "dropped"));
+    block_ = fit(fmt::format("{:6.1f}s  {:.0f} of {:.0f} s  {}", seconds(now() - begin_), at, of, active)) + "\n";
+    block_ += fit(fmt::format("{:>22} {:>7} {:>7} {:>8} {:>7} {:>6} {:>7} {:>7}", "", "done/s", "target", "p99 ms",
+                              "pending", "fail", "unknown", "dropped"));
     for (const auto& workload : event.at("workloads")) {
       block_ += "\n" + fit(fmt::format("{:>22} {:>7.0f} {:>7.0f} {:>8.1f} {:>7} {:>6} {:>7} {:>7}",
                                        workload.at("name").get<std::string>(), workload.at("rate").get<double>(),
@@ -121,8 +127,8 @@ void Progress::load(const nlohmann::json& event) {
     return;
   }
   if (at < plain_after_s_) return;
-  plain_after_s_ = at + kPlainEvery;
-  std::string text = fmt::format("load     {:.0f} of {:.0f} s, {}", at, of, hurt);
+  plain_after_s_ = at + (verbose_ ? kVerbosePlainEvery : kPlainEvery);
+  std::string text = fmt::format("load     {:.0f} of {:.0f} s, {}", at, of, active);
   for (const auto& workload : event.at("workloads")) {
     text += fmt::format("; {} {:.0f}/s p99 {:.0f}ms, {} fail, {} unknown", workload.at("name").get<std::string>(),
                         workload.at("rate").get<double>(), workload.at("p99_ms").get<double>(),
@@ -134,16 +140,20 @@ void Progress::load(const nlohmann::json& event) {
 void Progress::task(const nlohmann::json& event) {
   const std::string name = event.value("name", "");
   const std::string state = event.value("state", "");
+  const std::string phase = event.value("phase", "");
+  if (!name.starts_with("gate: ")) phases_.insert(phase);
   if (state == "started") {
     running_[name] = now();
   } else if (state == "again") {
-    line(fmt::format("again    {}: {}", name, event.value("text", "")));
+    detail(fmt::format("retry    {}: {}", name, event.value("text", "")));
   } else {
     running_.erase(name);
     ++done_;
     if (state == "failed") {
       line(fmt::format("failed   {}: {}", name, event.value("text", "")));
-    } else if (style_ == ProgressStyle::kPlain || name.starts_with("gate: ")) {
+    } else if (name.starts_with("gate: ")) {
+      if (verbose_ || phases_.contains(phase)) line(fmt::format("phase    {} done", phase));
+    } else if (verbose_ || phase == "cluster") {  // the stages of a kind cluster take minutes
       line(fmt::format(
           "{:8} {} ({})", "up", name,
           human(std::chrono::duration_cast<Duration>(std::chrono::duration<double>(event.value("took_s", 0.0))))));
@@ -152,14 +162,15 @@ void Progress::task(const nlohmann::json& event) {
   live();
 }
 
-std::string critical_path_text(const nlohmann::json& bring_up) {
+void Progress::brought_up(const nlohmann::json& bring_up) {
   std::string path;
   for (const auto& task : bring_up.at("tasks")) {
     const double took = task.at("end_s").get<double>() - task.at("start_s").get<double>();
     if (!task.at("critical").get<bool>() || took < 0.01) continue;
     path += fmt::format("{}{} {:.2f}s", path.empty() ? "" : " → ", task.at("name").get<std::string>(), took);
   }
-  return fmt::format("up in {:.2f}s; critical path: {}", bring_up.at("total_s").get<double>(), path);
+  line(
+      fmt::format("up in {:.2f}s{}", bring_up.at("total_s").get<double>(), verbose_ ? "; critical path: " + path : ""));
 }
 
 }  // namespace chamber

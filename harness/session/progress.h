@@ -1,10 +1,10 @@
-// What a person sees while a cell comes up and a scenario runs: on a terminal a live line with what is being waited
-// for, or under load a block of lines with how each workload does; elsewhere one plain line an event, and one every ten
-// seconds of load; for programs one JSON object a line.
+// Progress while a cell starts and a scenario runs: phases, faults and failures, and with --verbose every task. A
+// terminal also gets a live display of the pending tasks or the workloads. Programs get one JSON object per line.
 #pragma once
 
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 
 #include "harness/base/clock.h"
@@ -19,7 +19,7 @@ enum class ProgressStyle { kTerminal, kPlain, kJson, kQuiet };
 // One thread. Writes to standard error; JSON goes to standard output.
 class Progress {
  public:
-  explicit Progress(ProgressStyle style);
+  explicit Progress(ProgressStyle style, bool verbose = false);
   ~Progress();
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
@@ -28,6 +28,10 @@ class Progress {
   void event(const nlohmann::json& event);
   // A line of our own.
   void line(const std::string& text);
+  // A line that only --verbose shows.
+  void detail(const std::string& text);
+  // The duration of a bring-up, and with --verbose its critical path.
+  void brought_up(const nlohmann::json& bring_up);
 
  private:
   void task(const nlohmann::json& event);
@@ -36,15 +40,14 @@ class Progress {
   void clear();
 
   ProgressStyle style_;
+  bool verbose_;
   Instant begin_;
   std::map<std::string, Instant> running_;
+  std::set<std::string> phases_;  // in which a task ran; a small stack has nothing to do in some
   int done_ = 0;
-  std::string block_;         // of the load, as it is to be shown
-  int shown_ = 0;             // lines of the live part that stand on the terminal
-  double plain_after_s_ = 0;  // of the load: when its next plain line is due
+  std::string block_;     // of the load, as it is to be shown
+  int shown_ = 0;         // lines of the live part that stand on the terminal
+  double plain_after_s_;  // of the load: when its next plain line is due
 };
-
-// The critical path of a bring-up, for people: "8.1 s: dcs: start 0.3 -> …".
-[[nodiscard]] std::string critical_path_text(const nlohmann::json& bring_up);
 
 }  // namespace chamber

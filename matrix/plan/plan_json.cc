@@ -25,7 +25,7 @@ Shape<double> positive() {
   return document::number({0, 1e12});
 }
 Shape<std::vector<std::string>> short_texts() {
-  return document::list_of(short_text(), "a list of short_texts", 0, kMostPlanned);
+  return document::list_of(short_text(), "a list of strings", 0, kMostPlanned);
 }
 
 Shape<Estimate> estimate_shape() {
@@ -95,7 +95,9 @@ Result<Plan> plan_from_json(std::string_view text, std::string_view name) {
   if (root) saved = saved_shape().read(*root, mistakes);
   CHAMBER_CHECK(mistakes.result());
   if (saved->plan.digest() != saved->digest) {
-    return fail(ErrorKind::kInput, "{}: the cases are not those that its digest {} stands for", name, saved->digest);
+    return fail(ErrorKind::kInput,
+                "{}: the cases do not match the digest {}; create the plan again with `chamber matrix plan`", name,
+                saved->digest);
   }
   return std::move(saved->plan);
 }

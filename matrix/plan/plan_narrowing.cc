@@ -44,7 +44,7 @@ Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::
       return !fits;
     });
     if (plan.cases.empty()) {
-      return fail(ErrorKind::kInput, "no case of {} has a {} that fits {}{}", plan.matrix, name,
+      return fail(ErrorKind::kInput, "no case of {} has a {} that matches {}{}", plan.matrix, name,
                   fmt::join(patterns, ", "),
                   document::did_you_mean(patterns.front(), std::vector<std::string>(others.begin(), others.end())));
     }

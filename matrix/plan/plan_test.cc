@@ -351,7 +351,7 @@ TEST_F(MatrixPlan, MistakesHaveTheirPlace) {
       mistake(std::string(kHead) + "axes: {environment: [production], configuration: [minimal], scenario: [seal/*]}"),
       HasSubstr("no scenario is called \"seal/*\""));
   EXPECT_THAT(mistake(std::string(kHead) + kAxes + "exclude: [{envronment: production, because: x}]"),
-              HasSubstr("m.yaml:4:12: \"envronment\" is no axis; did you mean \"environment\"?"));
+              HasSubstr("m.yaml:4:12: \"envronment\" is not an axis; did you mean \"environment\"?"));
   EXPECT_THAT(mistake(std::string(kHead) + kAxes + "exclude: [{environment: production}]"), HasSubstr("because"));
   EXPECT_THAT(mistake(std::string(kHead) + kAxes + "required: [{environment: staging}]"),
               HasSubstr("has no value \"staging\""));
@@ -425,7 +425,7 @@ TEST_F(MatrixPlan, CanBeNarrowedAndRepeated) {
                                      "production.minimal.local.complete.vault-killed.2",
                                      "production.minimal.local.complete.vault-killed.3"));
   EXPECT_THAT(keep_only(made, {{"scenario", {"vault-kiled"}}}).error().message(),
-              HasSubstr("fits vault-kiled; known: failover/vault-killed"));
+              HasSubstr("matches vault-kiled; known: failover/vault-killed"));
   EXPECT_THAT(keep_only(made, {{"cenario", {"x"}}}).error().message(), HasSubstr("did you mean \"scenario\""));
 }
 

@@ -15,7 +15,7 @@ constexpr Duration kTidyEnd = std::chrono::seconds(60);  // after SIGINT, until 
 
 Result<Fd> open_for(const std::filesystem::path& file, int flags) {
   Fd opened(open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | flags, 0600));
-  if (!opened.valid()) return fail_errno(errno, "making {}", file.string());
+  if (!opened.valid()) return fail_errno(errno, "creating {}", file.string());
   return opened;
 }
 

@@ -18,7 +18,7 @@ Costs Costs::load(const std::filesystem::path& file) {
       costs.known_[id] = {cost.at("seconds"), cost.at("memory_mib"), cost.at("cores")};
     }
   } catch (const nlohmann::json::exception& problem) {
-    log::warn("{}: {}; measured costs begin anew", file.string(), problem.what());
+    log::warn("{}: {}; the recorded costs are reset", file.string(), problem.what());
     costs.known_.clear();
   }
   return costs;

@@ -26,8 +26,8 @@ Result<void> check_head(const nlohmann::json& line, const JournalHead& head, con
                           line.value("of", 0)};
   if (found == head) return {};
   return fail(ErrorKind::kInput,
-              "{} belongs to shard {}/{} of matrix {} (plan {}), and this is shard {}/{} of {} (plan {}); name another "
-              "folder with --out",
+              "{} belongs to shard {}/{} of matrix {} (plan {}), but this is shard {}/{} of {} (plan {}); choose "
+              "another directory with --out",
               path.string(), found.shard, found.of, found.matrix, found.digest, head.shard, head.of, head.matrix,
               head.digest);
 }
@@ -37,21 +37,22 @@ Result<void> check_head(const nlohmann::json& line, const JournalHead& head, con
 Result<Journal> Journal::open(const fs::path& folder, const JournalHead& head, bool resume) {
   std::error_code problem;
   fs::create_directories(folder, problem);
-  if (problem) return fail(ErrorKind::kHarness, "making {}: {}", folder.string(), problem.message());
-  if (chmod(folder.c_str(), 0700) != 0) return fail_errno(errno, "closing {} to others", folder.string());
+  if (problem) return fail(ErrorKind::kHarness, "creating {}: {}", folder.string(), problem.message());
+  if (chmod(folder.c_str(), 0700) != 0) return fail_errno(errno, "restricting the permissions of {}", folder.string());
   Fd lock(::open((folder / kLock).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  if (!lock.valid()) return fail_errno(errno, "making {}", (folder / kLock).string());
+  if (!lock.valid()) return fail_errno(errno, "creating {}", (folder / kLock).string());
   if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     return fail(ErrorKind::kInput, "{} is in use by another `chamber matrix run`", folder.string());
   }
   const fs::path path = folder / kJournal;
   const bool there = fs::exists(path, problem);
   if (there && !resume) {
-    return fail(ErrorKind::kInput, "{} holds a matrix that was begun; go on with --resume, or name another folder",
+    return fail(ErrorKind::kInput,
+                "{} holds a matrix that was already started; continue with --resume, or choose another directory",
                 folder.string());
   }
   Fd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
-  if (!file.valid()) return fail_errno(errno, "making {}", path.string());
+  if (!file.valid()) return fail_errno(errno, "creating {}", path.string());
   Journal journal(std::move(lock), std::move(file));
   CHAMBER_CHECK(journal.read(path, head));
   return journal;

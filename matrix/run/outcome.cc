@@ -104,7 +104,7 @@ void explain(const nlohmann::json& result, Attempt& attempt) {
     }
     return;
   }
-  attempt.why = shortened(reasons.empty() ? "no check says why" : reasons.front());
+  attempt.why = shortened(reasons.empty() ? "no check gives a reason" : reasons.front());
   attempt.cause = without_numbers(attempt.why);
 }
 
@@ -271,7 +271,7 @@ Attempt attempt_of(const Ended& ended) {
   if ((read->status == Status::kPassed) != (ended.exit.code == 0)) {
     attempt.status = Status::kError;
     attempt.why =
-        fmt::format("its result says {} and it ended with {}", to_string(read->status), to_string(ended.exit));
+        fmt::format("its result says {}, but it ended with {}", to_string(read->status), to_string(ended.exit));
     attempt.cause = without_numbers(attempt.why);
     return attempt;
   }

@@ -152,7 +152,7 @@ class Runner {
   static Result<void> make_folder(const fs::path& folder) {
     std::error_code problem;
     fs::create_directories(folder, problem);
-    if (problem) return fail(ErrorKind::kHarness, "making {}: {}", folder.string(), problem.message());
+    if (problem) return fail(ErrorKind::kHarness, "creating {}: {}", folder.string(), problem.message());
     return {};
   }
 

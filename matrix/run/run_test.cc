@@ -382,7 +382,7 @@ TEST_F(MatrixRun, ARunThatIsGoneIsToldAndNotLinkedTo) {
   EXPECT_EQ(result.cases[1].telling()->link(), "cells/b/1.log") << "it got no further than its log";
   fs::remove_all(folder_ / "out/cells/a");
   look_for_pages(result, folder_ / "out");
-  EXPECT_THAT(result.notes, ElementsAre("The run of a (attempt 1) is not there any more: cells/a/1"));
+  EXPECT_THAT(result.notes, ElementsAre("The run of a (attempt 1) no longer exists: cells/a/1"));
   EXPECT_EQ(result.cases[0].telling()->link(), "");
 }
 

@@ -10,6 +10,7 @@ const data = JSON.parse(document.getElementById("data").textContent);
 const gutter = { left: 64, right: 10 };
 const view = { from: data.from, until: data.until, log: true, cursor: null };
 const panels = []; // each: {svg, width, height, draw(), read(t)}
+const fixedPanels = []; // the same, each with a period of its own
 
 // ---- Elements and numbers
 

@@ -97,7 +97,7 @@ function drawMap(chosen) {
     const column = index.get(view.columns.map((axis) => cell.values[axis]).join(","));
     sums.get(cell.values[view.rows])[column][cell.kind] += 1;
   }
-  const caption = `Cells by ${axes[view.rows].name} and ${view.columns.map((axis) => axes[axis].name).join(" and ")}. ` +
+  const caption = `Cases by ${axes[view.rows].name} and ${view.columns.map((axis) => axes[axis].name).join(" and ")}. ` +
     "Arrow keys move, Enter filters by a field.";
   const head = element("tr", {}, element("td"), ...columns.map((values) =>
     element("th", { scope: "col" }, values.map((value, i) => nameOf(view.columns[i], value)).join(" · "))));
@@ -218,7 +218,7 @@ function draw() {
   const chosen = selected();
   drawMap(chosen);
   drawList(chosen);
-  const text = chosen.length === cells.length ? `All ${count(cells.length)} cells` : `${count(chosen.length)} of ${count(cells.length)} cells`;
+  const text = chosen.length === cells.length ? `All ${count(cells.length)} cases` : `${count(chosen.length)} of ${count(cells.length)} cases`;
   document.getElementById("shown").textContent = text;
   document.documentElement.dataset.drawn = String(chosen.length);
 }

@@ -2,6 +2,9 @@
 
 // ---- Legends, which also read out what is under the cursor
 
+const outcomeKeys = [["ok", "ok"], ["unknown", "unknown"], ["fail", "fail"]];
+const latencyKeys = [["p50", "p50"], ["p99", "p99"], ["max", "max"], ["wait", "slowest failure"]];
+
 function legend(entries) {
   const list = element("ul", { class: "legend" });
   for (const [kind, text] of entries) {
@@ -125,10 +128,10 @@ function addPanel(parent, panel, label) {
 }
 
 function figuresTable(workload) {
-  const details = element("details", { class: "figures" }, element("summary", {}, "These figures as a table"));
+  const details = element("details", { class: "figures" }, element("summary", {}, "Show as a table"));
   details.addEventListener("toggle", () => {
     if (!details.open || details.querySelector("table")) return;
-    const heads = ["from", "ok", "fail", "unknown", "p50", "p99", "max", "longest not ok"];
+    const heads = ["from", "ok", "fail", "unknown", "p50", "p99", "max", "slowest failure"];
     const rows = workload.ok.map((ok, index) => element("tr", {},
       ...[timeText(binFrom(workload, index), workload.bin), ok, workload.fail[index], workload.unknown[index],
         ...["p50", "p99", "max", "wait"].map((series) => latencyText(valueAt(workload, series, index)))]
@@ -144,27 +147,51 @@ function addWorkload(place) {
   const workload = data.workloads[Number(place.dataset.workload)];
   if (workload.ok.length === 0) return;
   const keys = "Arrow keys move the cursor, plus and minus zoom.";
-  const outcomes = legend([["ok", "ok"], ["unknown", "unknown"], ["fail", "fail"]]);
-  const latencies = legend([["p50", "p50"], ["p99", "p99"], ["max", "max"], ["wait", "longest that was not ok"]]);
+  const outcomes = legend(outcomeKeys);
+  const latencies = legend(latencyKeys);
   const clock = () => element("span", { class: "clock" });
   place.append(element("div", { class: "chart-head" }, element("h4", {}, "Operations per second, by outcome"), outcomes, clock()));
   const outcome = addPanel(place, { workload, height: 142, draw: drawOutcome, read: readOutcome, legend: outcomes },
     `Operations of ${workload.name} per second by outcome over time. ${keys}`);
   place.append(element("div", { class: "chart-head" }, element("h4", {}, "Latency from the intended start"), latencies, clock()));
   const latency = addPanel(place, { workload, height: 170, draw: drawLatency, read: readLatency, legend: latencies },
-    `Latency of ${workload.name} over time: p50, p99 and maximum of what was ok. ${keys}`);
+    `Latency of ${workload.name} over time: p50, p99 and maximum of the successful operations. ${keys}`);
   outcome.svg.classList.add("outcome");
   latency.svg.classList.add("latency");
   place.append(figuresTable(workload));
 }
 
+// The charts at the start of a failed report. They keep their period: no zoom, no cursor.
+function addFailureCharts(place, lanes) {
+  const workload = data.workloads[Number(place.dataset.index)];
+  const period = { from: Number(place.dataset.from), until: Number(place.dataset.until) };
+  const add = (panel, title, entries) => {
+    place.append(element("div", { class: "chart-head" }, element("h4", {}, title), legend(entries)));
+    const svg = shape("svg", { role: "img", "aria-label": `${title} at the time of the failure`, height: panel.height });
+    place.append(svg);
+    fixedPanels.push({ ...panel, svg, period });
+  };
+  if (lanes.length > 0) add({ lanes, height: lanes.length * 37 + 20, draw: drawLanes }, "Faults and roles", []);
+  if (workload.ok.length === 0) return;
+  add({ workload, height: 120, draw: drawOutcome }, "Operations per second, by outcome", outcomeKeys);
+  add({ workload, height: 140, draw: drawLatency }, "Latency from the intended start", latencyKeys);
+}
+
+function drawPanel(panel) {
+  panel.width = Math.max(240, panel.svg.parentElement.clientWidth);
+  panel.svg.setAttribute("width", panel.width);
+  panel.svg.setAttribute("viewBox", `0 0 ${panel.width} ${panel.height}`);
+  panel.draw(panel);
+}
+
 function draw() {
-  for (const panel of panels) {
-    panel.width = Math.max(240, panel.svg.parentElement.clientWidth);
-    panel.svg.setAttribute("width", panel.width);
-    panel.svg.setAttribute("viewBox", `0 0 ${panel.width} ${panel.height}`);
-    panel.draw(panel);
+  const zoomed = { from: view.from, until: view.until };
+  for (const panel of fixedPanels) {
+    Object.assign(view, panel.period);
+    drawPanel(panel);
   }
+  Object.assign(view, zoomed);
+  panels.forEach(drawPanel);
   moveCursor(view.cursor);
   document.documentElement.dataset.drawn = String(panels.length);
 }
@@ -198,10 +225,12 @@ function start() {
   const lanePlace = document.getElementById("lanes");
   if (lanePlace && lanes.length > 0) {
     const panel = addPanel(lanePlace, { lanes, height: lanes.length * 37 + 20, draw: drawLanes },
-      "Faults and who held which role over time; the tables below say the same in words.");
+      "Faults and roles over time. The tables below have the same data.");
     panel.svg.classList.add("lanes");
   }
   for (const place of document.querySelectorAll("[data-workload]")) addWorkload(place);
+  const failurePlace = document.getElementById("failure-chart");
+  if (failurePlace) addFailureCharts(failurePlace, lanes);
   bindControls();
   document.getElementById("controls").hidden = panels.length === 0;
   let width = 0;

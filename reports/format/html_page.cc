@@ -18,6 +18,11 @@ std::string policy_hash(std::string_view hex) {
 
 }  // namespace
 
+std::string fact(std::string_view name, const std::string& value, const std::string& beside) {
+  return fmt::format("<div><dt>{}</dt><dd>{}<small>{}</small></dd></div>\n", name, escape_markup(value),
+                     escape_markup(beside));
+}
+
 std::string page(const Page& page) {
   std::string out = "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n";
   out += fmt::format(

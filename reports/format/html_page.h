@@ -20,4 +20,7 @@ struct Page {
 };
 [[nodiscard]] std::string page(const Page& page);
 
+// One headline figure in a <dl class="facts">. `name` is markup; `value` and `beside` are escaped.
+[[nodiscard]] std::string fact(std::string_view name, const std::string& value, const std::string& beside);
+
 }  // namespace chamber::html

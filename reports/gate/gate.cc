@@ -43,7 +43,7 @@ Shape<std::string> words_shape(std::size_t most_bytes) {
   const auto read = [any](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     std::optional<std::string> text = any.read(node, mistakes);
     if (!text || text->find_first_not_of(" \t\r\n") != std::string::npos) return text;
-    mistakes.add(node.source, "there are only blanks; say it in words");
+    mistakes.add(node.source, "the text is blank; write a reason or name");
     return std::nullopt;
   };
   return {any.what(), std::move(schema), read, [any](const std::string& text) { return any.write(text); }};
@@ -53,7 +53,8 @@ void check_names(const Gate& gate, const Node&, Mistakes& mistakes) {
   std::set<std::string> names;
   for (const GateRule& rule : gate.rules) {
     if (names.insert(rule.title()).second) continue;
-    mistakes.add(rule.kind.source, fmt::format("there is a rule {} already; give this one a `name`", rule.title()));
+    mistakes.add(rule.kind.source,
+                 fmt::format("a rule named {} already exists; give this one another `name`", rule.title()));
   }
   std::vector<std::string> known(names.begin(), names.end());
   known.emplace_back(kKnownDefectsRule);
@@ -63,7 +64,7 @@ void check_names(const Gate& gate, const Node&, Mistakes& mistakes) {
       if (waiver.cases.empty()) mistakes.add(waiver.rule.source, "a waiver of known_defects must name its `cells`");
       continue;
     }
-    mistakes.add(waiver.rule.source, fmt::format("no rule is called {}{}", document::quote(*waiver.rule),
+    mistakes.add(waiver.rule.source, fmt::format("there is no rule named {}{}", document::quote(*waiver.rule),
                                                  document::did_you_mean(*waiver.rule, known)));
   }
 }
@@ -154,7 +155,7 @@ class Judge {
     }
     gate::Finding finding = kind->look(rule, cases, around_);
     if (cases.empty()) finding = {.holds = false, .evidence = "there is no case", .offenders = {}};
-    if (cases.empty() && rule.cases) finding.evidence += " that fits " + *rule.cases;
+    if (cases.empty() && rule.cases) finding.evidence += " that matches " + *rule.cases;
     rule_notes_.insert(rule_notes_.end(), finding.notes.begin(), finding.notes.end());
     RuleResult result = result_of(rule.title(), kind->says(rule), finding);
     const auto holds_for = [&](const gate::Cases& rest) {
@@ -255,15 +256,15 @@ class Judge {
       const Waiver& waiver = gate_.waivers[i];
       const std::string whose = fmt::format("The waiver of {} by {}", *waiver.rule, waiver.owner);
       const std::string missing = strangers(waiver);
-      if (!missing.empty()) notes.push_back(fmt::format("{} matches nothing: no case fits {}.", whose, missing));
+      if (!missing.empty()) notes.push_back(fmt::format("{} has no effect: no case matches {}.", whose, missing));
       if (*waiver.until < today_) {
-        notes.push_back(fmt::format("{} ran out on {} and counts no more.", whose, to_string(*waiver.until)));
+        notes.push_back(fmt::format("{} expired on {} and no longer applies.", whose, to_string(*waiver.until)));
       } else if (uses_[i] == Use::kWaives) {
         notes.push_back("WAIVED: " + words_of(waiver));
       } else if (uses_[i] == Use::kNotEnough) {
-        notes.push_back(whose + " is not enough: the rule is broken without its cases too.");
+        notes.push_back(whose + " is not enough: the rule also fails without its cases.");
       } else if (missing.empty()) {
-        notes.push_back(whose + " is not needed any more: nothing that it names breaks the rule.");
+        notes.push_back(whose + " is no longer needed: none of its cases fails the rule.");
       }
     }
     return notes;
@@ -286,16 +287,16 @@ Shape<Gate> gate_shape() {
   const Shape<GateRule> rule = document::case_by_value<GateRule>("a rule", "rule", std::move(cases),
                                                                  [](const GateRule& one) { return *one.kind; });
   const Shape<Waiver> waiver =
-      Object<Waiver>("a waiver", "Lets a rule be broken until a day; shown wherever the gate is.")
+      Object<Waiver>("a waiver", "Allows a rule to fail until a date. Every gate report shows it.")
           .required("rule", &Waiver::rule, document::text(100),
                     "The name of the rule, or known_defects, which every gate has.")
           .optional("cells", &Waiver::cases, document::list_of(document::text(200), "a list of patterns", 1),
-                    "Only for cases whose id fits one of these; the whole rule when left out.")
-          .required("owner", &Waiver::owner, words_shape(100), "Who answers for it.")
+                    "Only for cases whose id matches one of these; default: the whole rule.")
+          .required("owner", &Waiver::owner, words_shape(100), "The responsible person or team.")
           .required("reason", &Waiver::reason, words_shape(500), "Why.")
           .required("until", &Waiver::until, day_shape(), "The last day on which it holds (UTC).");
   return Object<Gate>("a gate")
-      .required("name", &Gate::name, document::label("a gate's name"), "What it is called.")
+      .required("name", &Gate::name, document::label("a gate's name"), "Its name.")
       .required("about", &Gate::about, document::text(), "What it is for, in one sentence.")
       .required("rules", &Gate::rules, document::list_of(rule, "a list of rules", 1, 100), "What must hold.")
       .optional("waivers", &Gate::waivers, document::list_of(waiver, "a list of waivers", 0, 100), "")

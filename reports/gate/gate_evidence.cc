@@ -87,8 +87,8 @@ class Collector {
       if (known == all.end()) {
         all.push_back(attempt);
       } else if (what_it_says(*known) != what_it_says(attempt)) {
-        return fail(ErrorKind::kInput, "{} and {} tell different things of attempt {} of {}; leave out the wrong one",
-                    entry.from, name, attempt.number, test.id);
+        return fail(ErrorKind::kInput, "{} and {} disagree about attempt {} of {}; remove the wrong one", entry.from,
+                    name, attempt.number, test.id);
       }
     }
     std::stable_sort(all.begin(), all.end(), [](const Attempt& a, const Attempt& b) { return a.number < b.number; });
@@ -112,8 +112,8 @@ class Collector {
       for (int shard = 1; shard <= result.of; ++shard) {
         if (shards.contains(shard)) continue;
         return fail(ErrorKind::kInput,
-                    "{} is shard {}/{} of {}, and shard {}/{} is missing; right would be all of them, or what `chamber "
-                    "matrix merge` made of them",
+                    "{} is shard {}/{} of {}, and shard {}/{} is missing; pass all shards, or the output of `chamber "
+                    "matrix merge`",
                     one.name, result.shard, result.of, result.matrix, shard, result.of);
       }
     }
@@ -140,8 +140,8 @@ class Collector {
       return attempt.facts.identity() == identity && attempt.status == run.status;
     });
     if (agrees) return {};
-    return fail(ErrorKind::kInput, "{} and {} tell different things of the same run; leave out the wrong one",
-                entry.from, given.name);
+    return fail(ErrorKind::kInput, "{} and {} disagree about the same run; remove the wrong one", entry.from,
+                given.name);
   }
 
   // A required case that `--only` removed did not run, unless another result of the same matrix has it.
@@ -184,7 +184,7 @@ class Collector {
     for (const CaseResult& test : result.cases) {
       for (const Attempt& attempt : test.attempts) {
         const std::optional<Day> day = day_of(attempt.started);
-        days.insert(day ? to_string(*day) : "a day that it does not tell");
+        days.insert(day ? to_string(*day) : "an unknown date");
       }
       scenarios_told = scenarios_told && (test.attempts.empty() || !test.says.empty());
     }
@@ -207,9 +207,9 @@ class Collector {
     if (excluded > 0) evidence_.sources.back() += "; the matrix file leaves out " + plural(excluded, "combination");
     if (!given.single && !scenarios_told) {
       evidence_.notes.push_back(fmt::format(
-          "{} does not tell what its scenarios said when they were run, as results of chamber 0.1.0.", given.name));
+          "{} does not record the contents of its scenarios, like all results of chamber 0.1.0.", given.name));
     }
-    if (result.interrupted) evidence_.notes.push_back(given.name + " is of a matrix that was interrupted.");
+    if (result.interrupted) evidence_.notes.push_back(given.name + " comes from a matrix that was interrupted.");
     for (const std::string& note : result.notes) evidence_.notes.push_back(given.name + ": " + note);
   }
 

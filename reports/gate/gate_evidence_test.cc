@@ -111,9 +111,9 @@ TEST(GateEvidence, ResultsThatContradictEachOtherAreRefused) {
   MatrixResult other = whole;
   other.cases[2].attempts[0].status = other.cases[2].status = Status::kFailed;
   EXPECT_THAT(refusal({matrix_of(whole, "a"), matrix_of(other, "b")}),
-              HasSubstr("a and b tell different things of attempt 1 of " + whole.cases[2].id));
+              HasSubstr("a and b disagree about attempt 1 of " + whole.cases[2].id));
   EXPECT_THAT(refusal({matrix_of(whole, "a"), run_of(other.cases[2].attempts[0], "r")}),
-              HasSubstr("a and r tell different things of the same run"));
+              HasSubstr("a and r disagree about the same run"));
 }
 
 TEST(GateEvidence, WhatOldResultsCanNotShowIsTold) {
@@ -124,7 +124,7 @@ TEST(GateEvidence, WhatOldResultsCanNotShowIsTold) {
   for (CaseResult& test : whole.cases) test.says.clear();
   evidence = evidence_of({matrix_of(whole, "old/result.json")});
   ASSERT_TRUE(evidence.ok());
-  EXPECT_THAT(evidence->notes, ElementsAre(HasSubstr("old/result.json does not tell what its scenarios said")));
+  EXPECT_THAT(evidence->notes, ElementsAre(HasSubstr("old/result.json does not record the contents of its scenarios")));
 }
 
 }  // namespace

@@ -106,7 +106,7 @@ Finding required_cases(const GateRule&, const Cases& cases, const Surroundings&)
     if (!matrix::is_expected(test->status)) finding.offenders.push_back(offender(*test));
   }
   if (required == 0) {
-    return {.holds = false, .evidence = "no case is required, so that nothing was shown", .offenders = {}};
+    return {.holds = false, .evidence = "no case is required, so nothing was verified", .offenders = {}};
   }
   finding.holds = finding.offenders.empty();
   finding.evidence =
@@ -139,7 +139,7 @@ Finding nothing_inconclusive(const GateRule&, const Cases& cases, const Surround
     if (test->status == Status::kInconclusive) finding.offenders.push_back(offender(*test));
   }
   finding.holds = verdicts > 0 && finding.offenders.empty();
-  finding.evidence = verdicts == 0 ? "no case came to a verdict"
+  finding.evidence = verdicts == 0 ? "no case reached a verdict"
                                    : fmt::format("{} of {} inconclusive", count_text(finding.offenders.size()),
                                                  plural(verdicts, "verdict"));
   return finding;
@@ -216,9 +216,9 @@ Finding outages(const GateRule&, const Cases& cases, const Surroundings&) {
         continue;
       }
       const bool within = budget.observed <= budget.limit;
-      finding.offenders.push_back(
-          one.offender(fmt::format("{}: {}, at most {}{}", budget.name, quantity_text(budget.observed, budget.unit),
-                                   quantity_text(budget.limit, budget.unit), within ? ", as far as was seen" : "")));
+      finding.offenders.push_back(one.offender(
+          fmt::format("{}: {}, at most {}{}", budget.name, quantity_text(budget.observed, budget.unit),
+                      quantity_text(budget.limit, budget.unit), within ? ", as far as it was measured" : "")));
     }
   }
   finding.holds = measured > 0 && finding.offenders.empty();
@@ -327,11 +327,11 @@ Finding real_engines(const GateRule& rule, const Cases& cases, const Surrounding
     }
     ran += told ? 1 : 0;
     for (const std::string& component : stand_ins) {
-      if (asked(component)) finding.offenders.push_back({test->id, component + " was not the real engine"});
+      if (asked(component)) finding.offenders.push_back({test->id, component + " was not the real server"});
     }
   }
   finding.evidence = ran == 0
-                         ? "no case tells which engines ran"
+                         ? "no case records which servers ran"
                          : fmt::format("{} in {}", plural(finding.offenders.size(), "stand-in"), plural(ran, "case"));
   for (const std::string& component : rule.components) {
     if (!there.contains(component)) finding.offenders.push_back({"", component + " ran in no case"});
@@ -349,7 +349,7 @@ Finding age(const GateRule& rule, const Cases& cases, const Surroundings& around
     if (attempt == nullptr) continue;
     const std::optional<Day> day = day_of(attempt->started);
     if (!day) {
-      finding.offenders.push_back({test->id, "it does not tell when it was run"});
+      finding.offenders.push_back({test->id, "it does not record when it was run"});
       continue;
     }
     oldest = std::min(oldest.value_or(*day), *day);

@@ -58,9 +58,10 @@ document::Shape<GateResult> result_shape() {
       .required("judged", &G::judged, any_text(), "The day, YYYY-MM-DD.")
       .required("pass", &G::pass, document::flag(), "")
       .required("rules", &G::rules, document::many(rule), "")
-      .required("notes", &G::notes, texts(), "Waivers in use, run out or not needed, and what the results can't show.")
-      .required("sources", &G::sources, texts(), "What was judged, and from when it is.")
-      .required("not_required", &G::not_required, texts(), "Cases that did not pass, and which nobody requires.")
+      .required("notes", &G::notes, texts(),
+                "Waivers that are in use, expired or not needed, and limits of the results.")
+      .required("sources", &G::sources, texts(), "The results that were evaluated, with their dates.")
+      .required("not_required", &G::not_required, texts(), "Cases that did not pass and are not required.")
       .optional("flakes", &G::flakes, texts(), "Cases that needed a retry, each with its earlier attempts.")
       .optional("versions", &G::versions, texts(), "The versions that ran, one line for each component.");
 }
@@ -106,7 +107,7 @@ std::string render_gate_markdown(const GateResult& result) {
     out += fmt::format("\n**{}** ({}):\n\n", escape_markdown(rule.says), to_string(rule.verdict));
     out += lines_of(rule.offenders, "- ", escape_markdown);
   }
-  if (!result.sources.empty()) out += "\nJudged on " + result.judged + ":\n\n";
+  if (!result.sources.empty()) out += "\nEvaluated on " + result.judged + ":\n\n";
   for (const std::string& source : result.sources) out += fmt::format("- {}\n", escape_markdown(source));
   if (!result.versions.empty()) out += "\nVersions:\n\n";
   for (const std::string& versions : result.versions) out += fmt::format("- {}\n", escape_markdown(versions));

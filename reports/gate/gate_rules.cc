@@ -18,13 +18,13 @@ std::string seconds_of(const document::Located<Duration>& limit) {
 Object<GateRule> rule_object(const std::string& name, const std::string& doc) {
   Object<GateRule> object("a rule of " + name, doc);
   object.required("rule", &GateRule::kind, document::exactly(name), doc)
-      .optional("name", &GateRule::name, document::text(100), "Tells it from another rule of its kind.")
-      .optional("cells", &GateRule::cases, document::text(200), "Only cases whose id fits this pattern.");
+      .optional("name", &GateRule::name, document::text(100), "Distinguishes it from another rule of its kind.")
+      .optional("cells", &GateRule::cases, document::text(200), "Only cases whose id matches this pattern.");
   return object;
 }
 
 Object<GateRule> with_workload(Object<GateRule> object) {
-  object.optional("workload", &GateRule::workload, document::text(100), "Only workloads that fit this pattern.");
+  object.optional("workload", &GateRule::workload, document::text(100), "Only workloads that match this pattern.");
   return object;
 }
 
@@ -35,9 +35,10 @@ Shape<GateRule> with_time(Object<GateRule> object, const char* key, const char* 
 }
 
 Shape<GateHarm> harm_shape() {
-  return Object<GateHarm>("a harm")
-      .required("cells", &GateHarm::cases, document::text(200), "Cases whose id fits this pattern: the longest counts.")
-      .required("times", &GateHarm::times, document::whole({1, 100'000}), "How often a month has it.");
+  return Object<GateHarm>("a fault")
+      .required("cells", &GateHarm::cases, document::text(200),
+                "Cases whose id matches this pattern; the longest outage counts.")
+      .required("times", &GateHarm::times, document::whole({1, 100'000}), "How often it happens per month.");
 }
 
 std::string which(const GateRule& rule, const char* all) {
@@ -76,15 +77,15 @@ void add_figures(Kinds& kinds) {
   add(
       kinds, "outages", doc, rule_object("outages", doc),
       [](const GateRule&) { return std::string("Every outage after a fault was within its budget"); }, outages);
-  doc = "The outages that were measured, as often as a month has each, leave this share of the month.";
+  doc = "The monthly availability (SLO) that remains after the measured outages, each at its monthly frequency.";
   object = with_workload(rule_object("error_budget", doc));
   object.required("at_least", &GateRule::at_least, document::percentage(), "Such as 99.9%, which is 43 min a month.")
-      .required("harms", &GateRule::harms, document::list_of(harm_shape(), "a list of harms", 1, 100),
-                "What happens in a month.");
+      .required("harms", &GateRule::harms, document::list_of(harm_shape(), "a list of faults", 1, 100),
+                "The faults expected in a month.");
   add(
       kinds, "error_budget", doc, object,
       [](const GateRule& rule) {
-        return fmt::format("What a month brings leaves {} % of it {}", (**rule.at_least).percent,
+        return fmt::format("Projected monthly availability is at least {} % {}", (**rule.at_least).percent,
                            which(rule, "for every workload"));
       },
       error_budget);
@@ -115,7 +116,7 @@ Kinds make_kinds() {
         return fmt::format("At most {} % of the cases are flakes", (**rule.at_most).percent);
       },
       flakes);
-  doc = "Time under load in cases with faults, all proven, that passed; a violation in one of them breaks the rule.";
+  doc = "Time under load in passed cases whose faults were all proven; a violation in one of them fails the rule.";
   add(
       kinds, "chaos", doc, with_time(rule_object("chaos", doc), "at_least", "Such as 8h."),
       [](const GateRule& rule) {
@@ -126,14 +127,14 @@ Kinds make_kinds() {
   add(
       kinds, "nothing_inconclusive", doc, rule_object("nothing_inconclusive", doc),
       [](const GateRule&) { return std::string("No verdict is inconclusive"); }, nothing_inconclusive);
-  doc = "No stand-in took the place of a real engine, and none was broken on purpose.";
+  doc = "No stand-in replaced a real server, and none was broken on purpose.";
   object = rule_object("real_engines", doc);
   object.optional("components", &GateRule::components, document::list_of(document::text(100), "a list of components"),
-                  "Only these; all when left out.");
+                  "Only these; default: all.");
   add(
       kinds, "real_engines", doc, object,
       [](const GateRule& rule) {
-        return fmt::format("Only real engines ran{}",
+        return fmt::format("Only real servers ran{}",
                            rule.components.empty() ? "" : fmt::format(" of {}", fmt::join(rule.components, ", ")));
       },
       real_engines);

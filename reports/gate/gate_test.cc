@@ -169,7 +169,7 @@ TEST(ReleaseGate, APatternThatNothingFitsShowsNothing) {
     EXPECT_FALSE(verdict.pass) << rule;
   }
   EXPECT_THAT(judged(only("  - {rule: outages, cells: '*.typo.*'}"), {test_matrix()}).rules[0].evidence,
-              HasSubstr("no case that fits *.typo.*"));
+              HasSubstr("no case that matches *.typo.*"));
   EXPECT_TRUE(judged(only("  - {rule: real_engines, components: [vault]}"), {test_matrix()}).pass);
 }
 
@@ -227,13 +227,13 @@ TEST(ReleaseGate, AWaiverLetsItsCasesPassUntilItsDay) {
 
   const GateResult later = judged(with_waiver(cases), {result}, "2026-11-22");
   EXPECT_FALSE(later.pass);
-  EXPECT_THAT(later.notes, ElementsAre(HasSubstr("ran out on 2026-11-21")));
+  EXPECT_THAT(later.notes, ElementsAre(HasSubstr("expired on 2026-11-21")));
 
   // Another case is not covered by it.
   result.cases.back().attempts[0].facts.stand_ins = {"identity"};
   EXPECT_THAT(failed(judged(with_waiver(cases), {result})), ElementsAre("real_engines"));
 
-  EXPECT_THAT(judged(with_waiver(cases), {test_matrix()}).notes, ElementsAre(HasSubstr("not needed any more")));
+  EXPECT_THAT(judged(with_waiver(cases), {test_matrix()}).notes, ElementsAre(HasSubstr("no longer needed")));
 }
 
 TEST(ReleaseGate, AWaiverThatDoesNothingSaysSo) {
@@ -246,10 +246,10 @@ TEST(ReleaseGate, AWaiverThatDoesNothingSaysSo) {
     EXPECT_EQ(verdict.pass, cases.find(result.cases[3].id) != std::string::npos);
     return verdict.notes;
   };
-  EXPECT_THAT(notes("'produktion.*'"), ElementsAre(HasSubstr("matches nothing: no case fits produktion.*")));
-  EXPECT_THAT(notes("'" + result.cases[4].id + "'"), ElementsAre(HasSubstr("not needed any more")));
+  EXPECT_THAT(notes("'produktion.*'"), ElementsAre(HasSubstr("has no effect: no case matches produktion.*")));
+  EXPECT_THAT(notes("'" + result.cases[4].id + "'"), ElementsAre(HasSubstr("no longer needed")));
   EXPECT_THAT(notes("'" + result.cases[3].id + "', typo"),
-              ElementsAre(HasSubstr("no case fits typo"), HasSubstr("WAIVED")));
+              ElementsAre(HasSubstr("no case matches typo"), HasSubstr("WAIVED")));
   result.cases[4].attempts[0].facts.stand_ins = {"identity"};
   const Gate gate = with_waiver("{rule: real_engines, cells: ['" + result.cases[4].id +
                                 "'], owner: Ada, reason: no image, until: 2026-12-31}");
@@ -275,7 +275,7 @@ TEST(ReleaseGate, MistakesHaveTheirPlace) {
   EXPECT_THAT(mistake(head + "  - {rule: availabilty, at_least: 99%}"), HasSubstr("g.yaml:4:12"));
   EXPECT_THAT(mistake(head + "  - {rule: availability}"), HasSubstr("at_least"));
   EXPECT_THAT(mistake(head + "  - {rule: chaos, at_least: 1h}\n  - {rule: chaos, at_least: 2h}"),
-              HasSubstr("g.yaml:5:12: there is a rule chaos already"));
+              HasSubstr("g.yaml:5:12: a rule named chaos already exists"));
   EXPECT_THAT(
       mistake(head + "  - {rule: outages}\nwaivers:\n  - {rule: outage, owner: A, reason: b, until: 2026-01-01}"),
       HasSubstr("did you mean \"outages\"?"));
@@ -286,7 +286,7 @@ TEST(ReleaseGate, MistakesHaveTheirPlace) {
               HasSubstr("owner"));
   EXPECT_THAT(
       mistake(head + "  - {rule: outages}\nwaivers:\n  - {rule: outages, owner: ' ', reason: b, until: 2026-02-28}"),
-      HasSubstr("g.yaml:6:28: there are only blanks"));
+      HasSubstr("g.yaml:6:28: the text is blank"));
 }
 
 TEST(ReleaseGate, NothingMayBeSlowerThanInTheLastGoodRelease) {

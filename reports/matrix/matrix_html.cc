@@ -55,11 +55,6 @@ std::string word_of(const MatrixResult& result) {
   return word;
 }
 
-std::string fact(std::string_view name, const std::string& value, const std::string& beside) {
-  return fmt::format("<div><dt>{}</dt><dd>{}<small>{}</small></dd></div>\n", name, escape_markup(value),
-                     escape_markup(beside));
-}
-
 double case_seconds(const MatrixResult& result) {
   double sum = 0;
   for (const CaseResult& test : result.cases) sum += test.seconds();
@@ -83,14 +78,15 @@ std::string head(const MatrixResult& result) {
     out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(note));
   }
   out += "<dl class=\"facts\">\n";
-  out += fact("Cells", count_text(result.cases.size()), fmt::format("of {} axes", result.axes.size()));
-  out += fact("Flakes", count_text(result.flakes()), "passed, but not at once");
-  out += fact("Wall time", seconds_text(result.wall_s),
-              result.jobs > 0 ? fmt::format("up to {} side by side", result.jobs) : std::string("nothing was run"));
-  out += fact("Case time", seconds_text(case_seconds(result)), "all attempts together");
-  out += fact("Pairs of values",
-              fmt::format("{} of {}", count_text(result.pairs.covered), count_text(result.pairs.possible)),
-              "covered of those possible");
+  out += html::fact("Cases", count_text(result.cases.size()), fmt::format("of {} axes", result.axes.size()));
+  out += html::fact("Flakes", count_text(result.flakes()), "passed only on a retry");
+  out +=
+      html::fact("Wall time", seconds_text(result.wall_s),
+                 result.jobs > 0 ? fmt::format("up to {} in parallel", result.jobs) : std::string("nothing was run"));
+  out += html::fact("Case time", seconds_text(case_seconds(result)), "all attempts together");
+  out += html::fact("Pairs of values",
+                    fmt::format("{} of {}", count_text(result.pairs.covered), count_text(result.pairs.possible)),
+                    "covered of those possible");
   return out + "</dl>\n";
 }
 
@@ -123,7 +119,7 @@ std::string group_html(const CauseGroup& group) {
 
 std::string causes(const std::vector<CauseGroup>& groups) {
   if (groups.empty()) return "";
-  std::string out = "<h2 id=\"causes\">What did not pass, by cause</h2>\n<ul class=\"causes\">\n";
+  std::string out = "<h2 id=\"causes\">Failures by cause</h2>\n<ul class=\"causes\">\n";
   for (std::size_t i = 0; i < std::min(groups.size(), kMostOnPage); ++i) out += group_html(groups[i]);
   out += "</ul>\n";
   if (groups.size() > kMostOnPage) {
@@ -154,16 +150,16 @@ std::string places() {
          "<form id=\"filters\" class=\"filters\" aria-label=\"Filters\" hidden></form>\n"
          "<p id=\"shown\" class=\"soft small\" role=\"status\"></p>\n"
          "<div class=\"scroll\" id=\"map\"></div>\n<ul class=\"legend\" id=\"map-legend\"></ul>\n"
-         "<h3 id=\"list-head\" tabindex=\"-1\">The cases that are shown</h3>\n<div class=\"scroll\" "
+         "<h3 id=\"list-head\" tabindex=\"-1\">Selected cases</h3>\n<div class=\"scroll\" "
          "id=\"list\"></div>\n";
 }
 
 std::string left_out(const MatrixResult& result) {
   if (result.left_out.empty()) return "";
   std::string out =
-      "<h2>What is left out, and why</h2>\n<div class=\"card scroll\"><table><thead><tr><th "
-      "scope=\"col\">Combinations</th><th scope=\"col\">Because</th><th scope=\"col\">Such "
-      "as</th></tr></thead><tbody>\n";
+      "<h2>Excluded combinations</h2>\n<div class=\"card scroll\"><table><thead><tr><th "
+      "scope=\"col\">Combinations</th><th scope=\"col\">Reason</th><th scope=\"col\">Example"
+      "</th></tr></thead><tbody>\n";
   for (const matrix::LeftOut& group : result.left_out) {
     std::string examples;
     for (const std::string& example : group.examples) {
@@ -233,7 +229,7 @@ std::string render_matrix_html(const MatrixResult& result) {
                   .script = kMatrixScript,
                   .script_sha256 = kMatrixScriptSha256,
                   .skip = "map-head",
-                  .skip_text = "To the cases",
+                  .skip_text = "Skip to the cases",
                   .body = head(result),
                   .data = data_of(result)};
   page.body += causes(group_by_cause(result));

@@ -102,7 +102,7 @@ std::string render_matrix_markdown(const MatrixResult& result) {
   for (const CaseResult& test : result.cases) {
     if (test.flaky()) flakes.push_back(&test);
   }
-  if (!flakes.empty()) out += "\n**Flakes**, which passed only when they were run again:\n\n";
+  if (!flakes.empty()) out += "\n**Flakes**, which passed only on a retry:\n\n";
   for (std::size_t i = 0; i < std::min(flakes.size(), kMostFlakes); ++i) {
     out += fmt::format("- {}: {}\n", escape_markdown(flakes[i]->id), escape_markdown(flakes[i]->attempts.front().why));
   }

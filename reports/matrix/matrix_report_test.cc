@@ -114,11 +114,11 @@ TEST(MatrixReport, NothingLinksToARunThatIsGone) {
   MatrixResult result = test_matrix(1);
   set_status(result.cases[0], Status::kFailed);
   result.cases[0].attempts[0].folder.clear();
-  result.notes = {"The run of it is not there any more"};
+  result.notes = {"The run of it no longer exists"};
   const std::string page = render_matrix_html(result);
   EXPECT_THAT(page, Not(HasSubstr("href=\"/report.html")));
-  EXPECT_THAT(page, HasSubstr("The run of it is not there any more"));
-  EXPECT_THAT(render_matrix_markdown(result), HasSubstr("The run of it is not there any more"));
+  EXPECT_THAT(page, HasSubstr("The run of it no longer exists"));
+  EXPECT_THAT(render_matrix_markdown(result), HasSubstr("The run of it no longer exists"));
   EXPECT_EQ(times(render_matrix_junit(result, "out"), "ATTACHMENT"), 2 * (result.cases.size() - 1));
 }
 

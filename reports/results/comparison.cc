@@ -40,7 +40,7 @@ Result<RunSet> load_side(Database& database, Filter filter, const std::string& s
       database.run("SELECT r.scenario, r.status, r.why FROM chamber_runs AS r" + where.text() + " ORDER BY r.started",
                    where.values()));
   if (rows.empty()) {
-    return fail(ErrorKind::kInput, "no run of '{}' is kept; use a release, or a version such as vault=1.21.0", side);
+    return fail(ErrorKind::kInput, "no run of '{}' is stored; use a release, or a version such as vault=1.21.0", side);
   }
   for (const Row& row : rows) runs.ends[*row[0]].push_back({*row[1], *row[2]});
   runs.figures = CHAMBER_TRY(figures_where(database, where));
@@ -196,7 +196,8 @@ Result<Answer> Store::trend(const Filter& filter) const {
       "FROM chamber_runs AS r JOIN chamber_figures AS f ON f.run = r.id" +
           where.text() + " ORDER BY r.started, r.id",
       where.values()));
-  if (rows.empty()) return fail(ErrorKind::kInput, "no run of '{}' is kept", filter.scenario);
+  if (rows.empty())
+    return fail(ErrorKind::kInput, "no run of '{}' is stored; see `chamber results list`", filter.scenario);
   const std::vector<Period> periods = periods_of(rows);
   Answer answer{{"since", "release", "changed", "figure", "unit", "median", "runs", "change"}, {}};
   for (std::size_t i = 0; i < periods.size(); ++i) {

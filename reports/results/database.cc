@@ -27,7 +27,7 @@ Result<void> Database::transaction(const std::function<Result<void>()>& body) {
     CHAMBER_TRY(run("COMMIT"));
     return {};
   };
-  return eventually({.what = "the results to be kept", .deadline = Deadline::in(kServerBack)}, attempt);
+  return eventually({.what = "the results to be stored", .deadline = Deadline::in(kServerBack)}, attempt);
 }
 
 Result<std::unique_ptr<Database>> open_database(const std::string& place) {

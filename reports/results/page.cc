@@ -125,15 +125,14 @@ std::string flakes(const Answer& all) {
   for (const auto& row : all.rows) {
     if (row[kFlakes] != 0) some.rows.push_back(row);
   }
-  std::string out =
-      fmt::format("<h2>Flakes</h2>\n<p class=\"soft\">{} of {} passed only when they were run again: {}.</p>\n",
-                  some.rows.size(), plural(all.rows.size(), "scenario"), escape_markup(all.remark));
+  std::string out = fmt::format("<h2>Flakes</h2>\n<p class=\"soft\">{} of {} passed only on a retry: {}.</p>\n",
+                                some.rows.size(), plural(all.rows.size(), "scenario"), escape_markup(all.remark));
   return some.rows.empty() ? out : out + table(some);
 }
 
 std::string releases(const PageContent& content) {
   if (content.marks.empty()) return "";
-  std::string out = "<h2>What changed</h2>\n<ul class=\"small\">\n";
+  std::string out = "<h2>Changes</h2>\n<ul class=\"small\">\n";
   for (const Store::Mark& mark : content.marks) {
     out += fmt::format("<li>{} since {}</li>\n", escape_markup(mark.what), escape_markup(mark.day));
   }
@@ -160,9 +159,9 @@ std::string render_page(const PageContent& content) {
       .script = kResultsScript,
       .script_sha256 = kResultsScriptSha256,
       .skip = "scenarios",
-      .skip_text = "To the scenarios",
-      .body = fmt::format("<h1>Results</h1>\n<p class=\"soft\">{} of {}, from {} to {}. The line is the mean of a "
-                          "day, dashed the budget, upright where a release began.</p>\n",
+      .skip_text = "Skip to the scenarios",
+      .body = fmt::format("<h1>Results</h1>\n<p class=\"soft\">{} of {}, from {} to {}. The solid line is the daily "
+                          "mean, the dashed line is the budget, and vertical lines mark releases.</p>\n",
                           plural(runs, "run"), plural(scenarios.size(), "scenario"), escape_markup(first),
                           escape_markup(last)),
       .data = "{}"};

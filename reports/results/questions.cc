@@ -83,7 +83,7 @@ Result<Answer> Store::show(const std::string& run) const {
                                  "command, folder FROM chamber_runs WHERE id LIKE $1 OR folder = $2 LIMIT 2",
                                  {run + "%", run}));
   if (found.size() != 1) {
-    return fail(ErrorKind::kInput, "{} run is called '{}'; `chamber results list` has them",
+    return fail(ErrorKind::kInput, "{} run matches '{}'; see `chamber results list`",
                 found.empty() ? "no" : "more than one", run);
   }
   constexpr std::array kNames = {"run",   "scenario",  "status",  "why",      "started", "environment", "configuration",
@@ -121,7 +121,7 @@ Result<Answer> Store::flakes(const Filter& filter) const {
     answer.rows.push_back({*row[0], cases, flakes, share(flakes, cases), rounded(100 * interval.least),
                            rounded(100 * interval.most), std::stoull(*row[3])});
   }
-  answer.remark = "a flake passed, and not at every attempt; the interval has the true share with 95 % confidence";
+  answer.remark = "a flake is a case that passed only on a retry; the range is the 95 % confidence interval";
   return answer;
 }
 

@@ -43,7 +43,7 @@ Result<void> migrate(Database& database, int until) {
     const int version = std::stoi(rows.at(0).at(0).value());
     if (version > schema_version()) {
       return fail(ErrorKind::kInput,
-                  "a newer chamber keeps its results there (tables of version {}, this one knows {}); use that one",
+                  "a newer chamber wrote this store (schema version {}, this one supports {}); upgrade chamber",
                   version, schema_version());
     }
     for (int step = version; step < until; ++step) {

@@ -153,7 +153,7 @@ TEST_F(ResultStore, NewerTablesAreRefused) {
   const auto refused = Store::open(folder_);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
-  EXPECT_THAT(refused.error().message(), HasSubstr("a newer chamber keeps its results there"));
+  EXPECT_THAT(refused.error().message(), HasSubstr("a newer chamber wrote this store"));
 }
 
 TEST_F(ResultStore, ComparesReleasesAndVersions) {
@@ -166,7 +166,7 @@ TEST_F(ResultStore, ComparesReleasesAndVersions) {
   ASSERT_EQ(rows.size(), 1U);
   EXPECT_EQ(rows[0]["change"], "worse");
   EXPECT_EQ(json_of(kept.compare("vault=1.21.0", "v2", {}).value())[0]["runs before"], 18);
-  EXPECT_THAT(kept.compare("v1", "v3", {}).error().message(), HasSubstr("no run of 'v3' is kept"));
+  EXPECT_THAT(kept.compare("v1", "v3", {}).error().message(), HasSubstr("no run of 'v3' is stored"));
   KeptRun upgraded = run("c", "v2", 2);
   upgraded.versions = "; vault=1.21.1;";
   ASSERT_TRUE(kept.add({upgraded}));

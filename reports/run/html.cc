@@ -26,11 +26,6 @@ std::string icon(Judgement judgement) {
 
 namespace {
 
-std::string fact(std::string_view name, const std::string& value, const std::string& beside) {
-  return fmt::format("<div><dt>{}</dt><dd>{}<small>{}</small></dd></div>\n", name, escape_markup(value),
-                     escape_markup(beside));
-}
-
 std::string facts(const Report& report) {
   std::uint64_t operations = 0;
   std::uint64_t failed = 0;
@@ -89,8 +84,8 @@ std::string head(const Report& report, const Conclusion& conclusion) {
   for (const std::string& component : stand_ins(record)) {
     const std::string source = source_of_stand_in(record, component);
     out += fmt::format(
-        "<p class=\"notice\"><b>Stand-in.</b> The component <b>{}</b> was played by a stand-in, not by the real "
-        "engine{}. This run says nothing about the real one.</p>\n",
+        "<p class=\"notice\"><b>Stand-in.</b> The component <b>{}</b> ran as a stand-in, not as the real "
+        "server{}. This run does not test the real server.</p>\n",
         escape_markup(component), source.empty() ? "" : ": " + escape_markup(source));
   }
   return out + facts(report);
@@ -107,7 +102,7 @@ html::Page page_of(const std::string& name, Judgement judgement) {
           .script = {},
           .script_sha256 = {},
           .skip = "checks",
-          .skip_text = "To the checks",
+          .skip_text = "Skip to the checks",
           .body = {},
           .data = {}};
 }
@@ -120,7 +115,7 @@ std::string render_verdict_html(const Verdict& verdict, const std::string& title
                           escape_markup(title));
   page.body += html::verdict_box(verdict.overall, verdict, {});
   page.body += html::checks(verdict);
-  page.body += "<footer>Times count from the history's zero.</footer>\n";
+  page.body += "<footer>Times are seconds since the start of the history.</footer>\n";
   return html::page(page);
 }
 
@@ -131,14 +126,16 @@ std::string render_html(const Report& report) {
   page.script_sha256 = kReportScriptSha256;
   page.data = html::chart_data(report.timeline);
   page.body = html::head(report, conclusion);
+  page.body += html::failure(report);
   page.body += html::checks(report.verdict);
   page.body += html::charts(report.timeline);
   page.body += html::faults(report);
+  page.body += html::platform(report);
   page.body += html::setting(report);
   page.body += html::bring_up(report.record.bring_up);
   page.body += html::after(report.record);
-  page.body += fmt::format("<footer>Times are on the run's clock; its zero is {}.</footer>\n",
-                           escape_markup(report.timeline.origin_wall));
+  page.body +=
+      fmt::format("<footer>Times are seconds since {}.</footer>\n", escape_markup(report.timeline.origin_wall));
   return html::page(page);
 }
 

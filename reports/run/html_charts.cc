@@ -2,6 +2,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "harness/check/noise/shared_processors.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/html_parts.h"
@@ -44,12 +45,11 @@ std::string errors(const WorkloadTimeline& workload) {
   for (std::size_t i = 0; i < workload.errors.size() && i < kMost; ++i) {
     const ErrorCount& error = workload.errors[i];
     out += fmt::format("<li><b>{}</b> {}: {} <span class=\"soft\">{} to {}</span></li>\n", count_text(error.count),
-                       to_string(error.outcome), escape_markup(error.error.empty() ? "no error named" : error.error),
+                       to_string(error.outcome), escape_markup(error.error.empty() ? "no error class" : error.error),
                        clock_text(error.first_s), clock_text(error.last_s));
   }
   if (workload.errors.size() > kMost) {
-    out += fmt::format("<li class=\"soft\">and {} of other classes</li>\n",
-                       plural(workload.errors.size() - kMost, "kind"));
+    out += fmt::format("<li class=\"soft\">and {}</li>\n", plural(workload.errors.size() - kMost, "more error type"));
   }
   return out + "</ul>\n";
 }
@@ -63,7 +63,7 @@ std::string workload_card(const WorkloadTimeline& workload, std::size_t index) {
     out += fmt::format("<p class=\"small\"><b>The load fell behind:</b> {}</p>\n", escape_markup(workload.not_started));
   }
   if (workload.final_operations > 0) {
-    out += fmt::format("<p class=\"small soft\">{} more after the load, to see what was left.</p>\n",
+    out += fmt::format("<p class=\"small soft\">{} after the load checked the final state.</p>\n",
                        plural(workload.final_operations, "operation"));
   }
   return out + "</section>\n";
@@ -97,10 +97,10 @@ Json workload_json(const WorkloadTimeline& workload) {
 
 std::string charts(const Timeline& timeline) {
   std::string out =
-      "<h2 id=\"time\">Over time</h2>\n<div class=\"controls\" id=\"controls\" hidden>"
+      "<h2 id=\"time\">Timeline</h2>\n<div class=\"controls\" id=\"controls\" hidden>"
       "<fieldset><legend>Latency axis</legend><label><input type=\"radio\" name=\"scale\" value=\"log\" checked> "
       "logarithmic</label><label><input type=\"radio\" name=\"scale\" value=\"linear\"> linear</label></fieldset>"
-      "<span>Drag to zoom, double-click for all</span><button id=\"reset\" type=\"button\" hidden>Show all</button>"
+      "<span>Drag to zoom, double-click to reset</span><button id=\"reset\" type=\"button\" hidden>Show all</button>"
       "</div>\n";
   if (!timeline.faults.empty() || !timeline.roles.empty()) {
     out += "<section class=\"card\"><h3 class=\"hidden\">Faults and roles</h3><div id=\"lanes\"></div></section>\n";
@@ -108,8 +108,8 @@ std::string charts(const Timeline& timeline) {
   for (std::size_t i = 0; i < timeline.workloads.size(); ++i) out += workload_card(timeline.workloads[i], i);
   if (timeline.workloads.empty()) out += "<p class=\"card\">No operation was recorded.</p>\n";
   return out +
-         "<noscript><p class=\"notice\">The charts need the page's own script, which did not run here. "
-         "Everything else is complete without it.</p></noscript>\n";
+         "<noscript><p class=\"notice\">The charts need JavaScript. "
+         "The rest of the report is complete without it.</p></noscript>\n";
 }
 
 std::string chart_data(const Timeline& timeline) {
@@ -132,6 +132,7 @@ std::string chart_data(const Timeline& timeline) {
     before = role.role;
   }
   for (const Mark& mark : timeline.marks) {
+    if (mark.text.starts_with(kSharedProcessors)) continue;  // raw samples, once a second
     data["marks"].push_back({{"at", microsecond(mark.at_s)}, {"text", mark.text}});
   }
   return data.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -69,17 +69,6 @@ std::string evidence(const CheckResult& result) {
   return out + drawing(result.drawing) + "</details>";
 }
 
-std::string row(const CheckResult& result) {
-  const bool enforced = result.not_enforced.empty();
-  const Judgement style = enforced ? result.judgement : Judgement::kInconclusive;
-  const std::string reason = enforced ? "" : fmt::format("<p>Reason: {}</p>", escape_markup(result.not_enforced));
-  return fmt::format(
-      "<tr><td class=\"judgement {}\">{} {}</td><td class=\"what\"><b>{}</b><p>{}</p>{}{}</td>"
-      "<td class=\"budget\">{}</td></tr>\n",
-      to_string(style), icon(style), enforced ? to_string(style) : "not enforced", escape_markup(result.check),
-      escape_markup(result.summary), reason, evidence(result), result.budget ? budget_cell(*result.budget) : "");
-}
-
 // Where a drawing's time runs, in percent of its width; the left is for the names of processes.
 class Scale {
  public:
@@ -105,11 +94,22 @@ class Scale {
 
 }  // namespace
 
+std::string check_row(const CheckResult& result) {
+  const bool enforced = result.not_enforced.empty();
+  const Judgement style = enforced ? result.judgement : Judgement::kInconclusive;
+  const std::string reason = enforced ? "" : fmt::format("<p>Reason: {}</p>", escape_markup(result.not_enforced));
+  return fmt::format(
+      "<tr><td class=\"judgement {}\">{} {}</td><td class=\"what\"><b>{}</b><p>{}</p>{}{}</td>"
+      "<td class=\"budget\">{}</td></tr>\n",
+      to_string(style), icon(style), enforced ? to_string(style) : "not enforced", escape_markup(result.check),
+      escape_markup(result.summary), reason, evidence(result), result.budget ? budget_cell(*result.budget) : "");
+}
+
 std::string checks(const Verdict& verdict) {
   std::string out =
       "<h2 id=\"checks\">Checks</h2>\n<div class=\"card\"><table class=\"checks\">\n<thead><tr>"
-      "<th scope=\"col\">Judgement</th><th scope=\"col\">Check</th>"
-      "<th scope=\"col\">Observed, and its budget</th></tr></thead>\n<tbody>\n";
+      "<th scope=\"col\">Result</th><th scope=\"col\">Check</th>"
+      "<th scope=\"col\">Measured value and budget</th></tr></thead>\n<tbody>\n";
   // The worst first: that is what one opens the page for.
   std::vector<const CheckResult*> results;
   for (const CheckResult& result : verdict.results) results.push_back(&result);
@@ -119,8 +119,8 @@ std::string checks(const Verdict& verdict) {
   };
   std::stable_sort(results.begin(), results.end(),
                    [&](const CheckResult* a, const CheckResult* b) { return weight(a) < weight(b); });
-  for (const CheckResult* result : results) out += row(*result);
-  if (results.empty()) out += "<tr><td colspan=\"3\">No check was made, so nothing is shown.</td></tr>\n";
+  for (const CheckResult* result : results) out += check_row(*result);
+  if (results.empty()) out += "<tr><td colspan=\"3\">No checks ran.</td></tr>\n";
   return out + "</tbody></table></div>\n";
 }
 
@@ -133,9 +133,10 @@ std::string drawing(const std::vector<Bar>& bars) {
   int next = 0;
   for (auto& [process, row_number] : rows) row_number = next++;
   std::string out = fmt::format(
-      "<div class=\"drawing\"><p class=\"small soft\">Operations per process over time. Green ones are in the longest "
-      "order found, by their number; red ones fit nowhere in it; dashed ones never came back.</p>\n"
-      "<svg role=\"img\" aria-label=\"Operations that can't be put in an order\" height=\"{}\">\n",
+      "<div class=\"drawing\"><p class=\"small soft\">Operations of each client over time. Green ones are numbered in "
+      "the longest "
+      "valid order found. Red ones do not fit into that order. Dashed ones got no response.</p>\n"
+      "<svg role=\"img\" aria-label=\"Operations that have no valid order\" height=\"{}\">\n",
       next * kRow + 4);
   for (const auto& [process, row_number] : rows) {
     const int y = row_number * kRow;

@@ -11,7 +11,10 @@ namespace chamber::html {
 
 // Verdict first.
 [[nodiscard]] std::string head(const Report& report, const Conclusion& conclusion);
+// The failed check, with the chart and the server logs of that time; "" when no check failed.
+[[nodiscard]] std::string failure(const Report& report);
 [[nodiscard]] std::string checks(const Verdict& verdict);
+[[nodiscard]] std::string check_row(const CheckResult& result);
 // The violation that a check found, as bars per process; "" when there is none.
 [[nodiscard]] std::string drawing(const std::vector<Bar>& bars);
 
@@ -20,6 +23,7 @@ namespace chamber::html {
 [[nodiscard]] std::string chart_data(const Timeline& timeline);  // JSON
 
 [[nodiscard]] std::string faults(const Report& report);
+[[nodiscard]] std::string platform(const Report& report);
 [[nodiscard]] std::string setting(const Report& report);
 [[nodiscard]] std::string bring_up(const RunRecord::BringUp& bring_up);
 [[nodiscard]] std::string after(const RunRecord& record);

@@ -1,4 +1,4 @@
-// What hurt the run, what ran where, how it came up and what was left.
+// The sections on faults, the environment, the bring-up and the clean-up.
 #include <algorithm>
 #include <cmath>
 #include <vector>
@@ -54,8 +54,8 @@ std::vector<std::string> times_of(const std::vector<RunRecord::Fault>& faults, c
 
 std::string engines(const RunRecord& record) {
   std::string out =
-      "<div class=\"card scroll\"><table><thead><tr><th scope=\"col\">Component</th><th scope=\"col\">Engine</th>"
-      "<th scope=\"col\">Version</th><th scope=\"col\">From</th><th scope=\"col\">Nodes</th></tr></thead><tbody>\n";
+      "<div class=\"card scroll\"><table><thead><tr><th scope=\"col\">Component</th><th scope=\"col\">Server</th>"
+      "<th scope=\"col\">Version</th><th scope=\"col\">Source</th><th scope=\"col\">Nodes</th></tr></thead><tbody>\n";
   for (const auto& engine : record.engines) {
     const bool stand_in = engine.engine == kStandIn;
     out += fmt::format(
@@ -98,7 +98,7 @@ std::string waterfall_row(const RunRecord::BringUpTask& task, double total_s) {
   const auto share = [&](double seconds) { return std::clamp(seconds / total_s * 100, 0.0, 100.0); };
   const double left = share(task.start_s);
   const std::string after =
-      task.after.empty() ? "at once"
+      task.after.empty() ? "no dependencies"
                          : fmt::format("after {}", escape_markup(fmt::format("{}", fmt::join(task.after, ", "))));
   return fmt::format(
       "<tr{}><th scope=\"row\" title=\"{}\">{}</th><td><svg aria-hidden=\"true\"><title>{}</title><rect "
@@ -113,9 +113,9 @@ std::string harness_cost(const RunRecord::Harness& harness) {
                                  quantity_text(harness.cpu_share * 100, "%"));
   if (harness.receivers_cpu_seconds && harness.cpu_seconds > 0) {
     const double share = harness.cpu_share * *harness.receivers_cpu_seconds / harness.cpu_seconds;
-    text += fmt::format(" (of it {} in the network stacks of the cell's nodes)", quantity_text(share * 100, "%"));
+    text += fmt::format(" (including {} in the network stacks of the cell's nodes)", quantity_text(share * 100, "%"));
   }
-  return text + fmt::format(", {} memory at most", bytes_text(harness.peak_rss_bytes));
+  return text + fmt::format(", {} peak memory", bytes_text(harness.peak_rss_bytes));
 }
 
 }  // namespace
@@ -124,7 +124,7 @@ std::string faults(const Report& report) {
   if (report.record.faults.empty()) return "";
   std::string out =
       "<h2 id=\"faults\">Faults</h2>\n<div class=\"card scroll\"><table><thead><tr><th scope=\"col\">Fault</th><th "
-      "scope=\"col\">Hit</th><th scope=\"col\">When</th><th scope=\"col\">Proof</th></tr></thead><tbody>\n";
+      "scope=\"col\">Target</th><th scope=\"col\">When</th><th scope=\"col\">Proof</th></tr></thead><tbody>\n";
   const auto& all = report.record.faults;
   const std::vector<std::string> times = times_of(all, report.timeline);
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -147,22 +147,22 @@ std::string platform(const Report& report) {
   const auto table = [&](const char* title, const std::vector<RunRecord::Platform::Fact>& facts) {
     if (facts.empty()) return std::string();
     return fmt::format(
-        "<div class=\"card scroll\"><table><thead><tr><th scope=\"col\">{}</th><th scope=\"col\">Where it "
-        "stands</th></tr>"
+        "<div class=\"card scroll\"><table><thead><tr><th scope=\"col\">{}</th><th scope=\"col\">Source"
+        "</th></tr>"
         "</thead><tbody>\n{}</tbody></table></div>\n",
         title, rows(facts));
   };
-  std::string out = fmt::format("<h2 id=\"platform\">The platform of {}</h2>\n", escape_markup(platform.file));
+  std::string out = fmt::format("<h2 id=\"platform\">Platform: {}</h2>\n", escape_markup(platform.file));
   if (!platform.why_stretched.empty()) {
-    out += fmt::format("<p>The scenario's times were {:.1f} times as long: {}.</p>\n", platform.stretched,
+    out += fmt::format("<p>The scenario's times were multiplied by {:.1f}: {}.</p>\n", platform.stretched,
                        escape_markup(platform.why_stretched));
   }
-  return out + table("To be mended, whatever the run showed", platform.remarks) + table("Found", platform.found);
+  return out + table("Warning", platform.remarks) + table("Detected", platform.found);
 }
 
 std::string setting(const Report& report) {
   const RunRecord& record = report.record;
-  std::string out = "<h2 id=\"setting\">What ran where</h2>\n";
+  std::string out = "<h2 id=\"setting\">Environment</h2>\n";
   out += fmt::format(
       "<div class=\"card command\"><div><p class=\"soft small\">Repeat this run</p><code id=\"command\">{}</code></div>"
       "<button type=\"button\" data-copy=\"command\" hidden aria-live=\"polite\">Copy</button></div>\n",
@@ -182,13 +182,13 @@ std::string setting(const Report& report) {
   out += pair("Host", escape_markup(fmt::format("{}, Linux {}, {}, {} memory, as {}", host.os, host.kernel,
                                                 plural(static_cast<std::uint64_t>(host.cpus), "CPU"),
                                                 bytes_text(host.memory_bytes), host.privilege)));
-  out += pair("Harness's own cost", harness_cost(record.harness));
+  out += pair("Harness overhead", harness_cost(record.harness));
   if (record.footprint) {
     const RunRecord::Footprint& f = *record.footprint;
-    out += pair("While the run went on",
-                fmt::format("memory {} early, {} late (of it for disks {} and {}); descriptors {} early, "
-                            "{} late; threads {} early, {} late; woke at "
-                            "most {} late",
+    out += pair("Harness resources over time",
+                fmt::format("memory {} early, {} late (simulated disks: {} and {}); file descriptors {} early, "
+                            "{} late; threads {} early, {} late; longest "
+                            "scheduling delay {}",
                             bytes_text(f.rss_bytes_early), bytes_text(f.rss_bytes_late), bytes_text(f.disk_bytes_early),
                             bytes_text(f.disk_bytes_late), f.descriptors_early, f.descriptors_late, f.threads_early,
                             f.threads_late, quantity_text(f.latest_wake_s, "s")));
@@ -211,7 +211,8 @@ std::string bring_up(const RunRecord::BringUp& bring_up) {
   out += critical_chain(tasks);
   out +=
       "<table class=\"waterfall\"><colgroup><col class=\"name\"><col><col class=\"took\"></colgroup>"
-      "<thead class=\"hidden\"><tr><th scope=\"col\">Task</th><th scope=\"col\">When</th><th scope=\"col\">Took</th>"
+      "<thead class=\"hidden\"><tr><th scope=\"col\">Task</th><th scope=\"col\">When</th><th "
+      "scope=\"col\">Duration</th>"
       "</tr></thead>\n";
   out += "<tbody>" + waterfall_axis(total_s) + "</tbody>\n";
   for (const std::string& phase : phases) {
@@ -230,14 +231,14 @@ std::string after(const RunRecord& record) {
     return fmt::format("<p><span class=\"{}\">{}</span> {}</p>\n", to_string(judgement), icon(judgement),
                        escape_markup(text));
   };
-  std::string out = "<h2 id=\"after\">What was left</h2>\n<div class=\"card\">\n";
+  std::string out = "<h2 id=\"after\">Clean-up and secret scan</h2>\n<div class=\"card\">\n";
   if (!record.cleanup) {
-    out += line(Judgement::kInconclusive, "The clean-up was not done when this was written.");
+    out += line(Judgement::kInconclusive, "The clean-up had not finished when this report was written.");
   } else if (record.cleanup->ok) {
     out += line(Judgement::kPass, "Nothing was left behind.");
   } else {
     out += line(Judgement::kFail, "The clean-up failed.");
-    for (const std::string& left : record.cleanup->left) out += line(Judgement::kFail, "Left: " + left);
+    for (const std::string& left : record.cleanup->left) out += line(Judgement::kFail, "Left behind: " + left);
   }
   if (!record.secrets) {
     out += line(Judgement::kInconclusive, "The artifacts were not searched for secrets.");
@@ -246,7 +247,7 @@ std::string after(const RunRecord& record) {
   const std::string searched = fmt::format("{} with {}", plural(record.secrets->searched_files, "file"),
                                            bytes_text(record.secrets->searched_bytes));
   if (record.secrets->found.empty()) {
-    out += line(Judgement::kPass, "No secret of the run stands in its artifacts: " + searched + " searched.");
+    out += line(Judgement::kPass, "No secret was found in the artifacts: " + searched + " searched.");
   } else {
     for (const std::string& found : record.secrets->found) out += line(Judgement::kFail, "Secret found: " + found);
   }

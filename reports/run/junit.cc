@@ -36,7 +36,7 @@ std::vector<Case> cases_of(const Report& report) {
   if (!conclusion.reasons.empty() || cases.empty()) {
     const bool fails = conclusion.judgement == Judgement::kFail && report.verdict.overall != Judgement::kFail;
     const std::string text =
-        conclusion.reasons.empty() ? "No check was made." : fmt::format("{}", fmt::join(conclusion.reasons, "\n"));
+        conclusion.reasons.empty() ? "No checks ran." : fmt::format("{}", fmt::join(conclusion.reasons, "\n"));
     cases.push_back({"the run itself", fails ? Judgement::kFail : Judgement::kInconclusive,
                      text.substr(0, text.find('\n')), text + "\n"});
   }

@@ -29,7 +29,7 @@ std::string render_markdown(const Report& report) {
   }
   for (const std::string& component : stand_ins(record)) {
     const std::string source = source_of_stand_in(record, component);
-    out += fmt::format("\n**Stand-in:** {} was not the real engine{}.\n", escape_markdown(component),
+    out += fmt::format("\n**Stand-in:** {} was not the real server{}.\n", escape_markdown(component),
                        source.empty() ? "" : ": " + escape_markdown(source));
   }
   if (!report.verdict.results.empty()) out += "\n| | Check | Observed | Budget |\n|---|---|---|---|\n";

@@ -104,7 +104,7 @@ TEST(Html, VerdictComesFirstThenChecksThenCharts) {
   EXPECT_THAT(page, AllOf(HasSubstr("6 of 6 checks passed"), HasSubstr("2.03 s"), HasSubstr("at most 15 s"),
                           HasSubstr("<code id=\"command\">chamber run vault-leader-killed --seed 7</code>"),
                           HasSubstr("raft.election_budget of the live configuration"), HasSubstr("1.21.0"),
-                          HasSubstr("5.2 % of one core during the load (of it 2.08 % in the network stacks")));
+                          HasSubstr("5.2 % of one core during the load (including 2.08 % in the network stacks")));
 }
 
 TEST(Html, TheSameReportGivesTheSameBytes) {
@@ -113,17 +113,17 @@ TEST(Html, TheSameReportGivesTheSameBytes) {
 
 TEST(Html, StandInsAreMarkedLoudly) {
   EXPECT_THAT(render_html(test_report()),
-              AllOf(HasSubstr("<b>identity</b> was played by a stand-in"), HasSubstr("class=\"standin\"")));
+              AllOf(HasSubstr("<b>identity</b> ran as a stand-in"), HasSubstr("class=\"standin\"")));
   Report report = test_report();
   report.record.engines[4].engine = "zitadel";
-  EXPECT_THAT(render_html(report), Not(HasSubstr("played by a stand-in")));
+  EXPECT_THAT(render_html(report), Not(HasSubstr("ran as a stand-in")));
 }
 
 TEST(StandIn, IsToldWithItsReason) {
   Report report = test_report();
   report.record.engines[4].source = "Go module, because zitadel could not be had: no route to <host>";
   EXPECT_THAT(render_html(report),
-              HasSubstr("engine: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
+              HasSubstr("server: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
   EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had&#58; no route to &#60;host&#62;."));
   EXPECT_THAT(verdict_table(report, {.width = 120}),
               HasSubstr("because zitadel could not be had: no route to <host>\n"));
@@ -195,11 +195,17 @@ TEST(Html, EachFaultHasItsOwnTimes) {
   }
 }
 
+TEST(Html, ShowsWhatWasDetectedInAPlatform) {
+  Report report = test_report();
+  report.record.platform = RunRecord::Platform{.file = "platform.yaml", .remarks = {{"no <budget>", "StatefulSet a"}}};
+  EXPECT_THAT(render_html(report), AllOf(HasSubstr("Platform: platform.yaml"), HasSubstr("no &lt;budget&gt;")));
+}
+
 TEST(Html, IsWholeWithoutAnything) {
   Report report;
   report.verdict = Verdict::of({});
   const std::string page = render_html(report);
-  EXPECT_THAT(page, AllOf(HasSubstr("Inconclusive"), HasSubstr("No check was made"), HasSubstr("</html>")));
+  EXPECT_THAT(page, AllOf(HasSubstr("Inconclusive"), HasSubstr("No checks ran"), HasSubstr("</html>")));
 }
 
 // ---- What the run comes to
@@ -307,9 +313,28 @@ TEST(Table, PlainHasNoEscapeSequencesAndKeepsItsWidth) {
                            HasSubstr("FAIL  1 of 7 checks failed"), HasSubstr("! stand-in")));
   EXPECT_THAT(verdict_table(report, {.colour = true}), HasSubstr("\x1b[31m"));
   EXPECT_THAT(verdict_table(report, {.width = 120, .is_broken = true}),
-              HasSubstr("FAIL, as it must: this run is broken on purpose  1 of 7 checks failed"));
+              HasSubstr("FAIL, as expected: this run is broken on purpose  1 of 7 checks failed"));
   const std::string hostile = verdict_table(hostile_report());
   EXPECT_EQ(hostile.find('\x01'), std::string::npos);
+}
+
+TEST(Table, BriefFoldsOnlyTheAutomaticChecksThatPassed) {
+  Report report = test_report();
+  const auto add = [&](const char* name, Judgement judgement) -> CheckResult& {
+    CheckResult& result = report.verdict.results.emplace_back();
+    result.check = name;
+    result.judgement = judgement;
+    return result;
+  };
+  add("faults proved", Judgement::kPass);
+  add("service restored a", Judgement::kPass);
+  add("service restored b", Judgement::kPass).not_enforced = "the scenario skips it";
+  add("harness in time", Judgement::kInconclusive);
+  add("nodes recovered", Judgement::kFail);
+  EXPECT_THAT(verdict_table(report, {.brief = true}),
+              AllOf(HasSubstr("outage vault.register"), HasSubstr("service restored b"), HasSubstr("harness in time"),
+                    HasSubstr("nodes recovered"), HasSubstr("2 automatic checks"), Not(HasSubstr("faults proved"))));
+  EXPECT_THAT(verdict_table(report), AllOf(HasSubstr("faults proved"), Not(HasSubstr("automatic"))));
 }
 
 // Enough of JSON Schema 2020-12 for harness/schemas/result.json: each rule that it uses.

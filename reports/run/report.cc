@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/format/figures.h"
+#include "reports/run/failure_time.h"
 
 namespace chamber {
 namespace {
@@ -36,6 +37,9 @@ Result<Report> load_report(const std::filesystem::path& folder) {
   const auto verdict = CHAMBER_TRY(load_json(folder / kVerdictFile));
   report.verdict = CHAMBER_TRY(verdict_from_json(verdict).context((folder / kVerdictFile).string()));
   report.timeline = CHAMBER_TRY(load_timeline(folder / kHistoryFile).context((folder / kHistoryFile).string()));
+  if (const std::optional<FailureTime> time = failure_time(report.verdict, report.timeline)) {
+    report.logs = load_server_logs(folder, report.record, report.timeline.origin_wall, time->from_s, time->until_s);
+  }
   return report;
 }
 
@@ -51,7 +55,7 @@ Conclusion conclude(const Report& report) {
     worsen(Judgement::kInconclusive, "The history was cut short: " + report.timeline.incomplete_reason);
   }
   if (!record.cleanup) {
-    worsen(Judgement::kInconclusive, "Nothing says that the clean-up was done.");
+    worsen(Judgement::kInconclusive, "The run did not record a clean-up. Run `chamber reap`.");
   } else if (!record.cleanup->ok) {
     worsen(Judgement::kFail, record.cleanup->left.empty() ? "The clean-up failed."
                                                           : "The clean-up left: " + joined(record.cleanup->left));
@@ -59,7 +63,7 @@ Conclusion conclude(const Report& report) {
   if (!record.secrets) {
     worsen(Judgement::kInconclusive, "The artifacts were not searched for secrets.");
   } else if (!record.secrets->found.empty()) {
-    worsen(Judgement::kFail, "A secret stands in an artifact: " + joined(record.secrets->found));
+    worsen(Judgement::kFail, "A secret was found in an artifact: " + joined(record.secrets->found));
   }
   return conclusion;
 }
@@ -73,7 +77,7 @@ std::string checks_text(const Verdict& verdict) {
   const std::uint64_t all = verdict.results.size();
   const std::uint64_t failed = count(Judgement::kFail);
   const std::uint64_t inconclusive = count(Judgement::kInconclusive);
-  if (all == 0) return "No check was made";
+  if (all == 0) return "No checks ran";
   const auto not_enforced = static_cast<std::uint64_t>(
       std::ranges::count_if(verdict.results, [](const CheckResult& result) { return !result.not_enforced.empty(); }));
   std::string text;

@@ -8,6 +8,7 @@
 #include "harness/base/result.h"
 #include "harness/check/verdict.h"
 #include "reports/run/run_record.h"
+#include "reports/run/server_logs.h"
 #include "reports/run/timeline.h"
 
 namespace chamber {
@@ -16,6 +17,7 @@ struct Report {
   RunRecord record;
   Verdict verdict;
   Timeline timeline;
+  ServerLogs logs = {};  // from the time of the failure; empty when no check failed
 };
 
 // Names inside a run folder.
@@ -27,8 +29,8 @@ inline constexpr const char* kJunitFile = "junit.xml";
 inline constexpr const char* kResultFile = "result.json";
 inline constexpr const char* kMarkdownFile = "summary.md";
 
-// Reads the three input files; the history is streamed, so memory does not grow with it. An error of kind kInput names
-// the file and what is wrong in it.
+// Reads the three input files, and the logs of a failed run; the history is streamed, so memory does not grow with it.
+// An error of kind kInput names the file and what is wrong in it.
 [[nodiscard]] Result<Report> load_report(const std::filesystem::path& folder);
 
 // What the run comes to: the checks' verdict, made worse by what no check sees. A failed clean-up or a secret in an

@@ -27,6 +27,24 @@ TEST_F(Page, DrawsEveryChartUnderItsOwnPolicy) {
   }
 }
 
+TEST_F(Page, AFailureHasChartsOfItsOwnPeriod) {
+  const std::string script = R"(
+    const range = (svg) => {
+      const times = [...svg.querySelectorAll(".tick")].map((tick) => tick.textContent);
+      return `${times[0]} to ${times.at(-1)}`;
+    };
+    document.documentElement.dataset.failure = range(document.querySelector("#failure-chart svg"));
+    document.documentElement.dataset.whole = range(document.querySelector("svg.lanes"));
+    document.documentElement.dataset.areas = document.querySelectorAll("#failure-chart .area").length;
+  )";
+  Report report = test_report();
+  report.verdict = Verdict::of({test_violation()});
+  const std::string text = dom(with_script(render_html(report), script));
+  EXPECT_THAT(text, HasSubstr("data-failure=\"10 s to 28 s\""));
+  EXPECT_THAT(text, testing::ContainsRegex("data-whole=\"[05] s to 40 s\""));
+  EXPECT_THAT(text, HasSubstr("data-areas=\"3\""));
+}
+
 TEST_F(Page, PolicyRefusesAnyOtherScript) {
   const std::string page =
       replaced(render_html(test_report()), "</h1>", "</h1><script>document.documentElement.dataset.hostile=1</script>");

@@ -27,7 +27,7 @@ struct Document {
 
 Shape<LatencySummary> latency_shape() {
   using L = LatencySummary;
-  return Object<L>("latencies", "From the intended start, of what was ok. Quantiles are at most 0.8 % off.")
+  return Object<L>("latencies", "Of successful operations, from their intended start. Quantiles are at most 0.8 % off.")
       .required("least", &L::least, amount(), "")
       .required("p50", &L::p50, amount(), "")
       .required("p99", &L::p99, amount(), "")
@@ -102,16 +102,16 @@ Shape<DefectFinding> defect_finding_shape() {
 
 Shape<Document> make_document_shape() {
   using D = Document;
-  Object<D> shape("a result", "What one run of chamber comes to. Times ending in _s are seconds.");
+  Object<D> shape("a result", "The result of one run of chamber. Times ending in _s are seconds.");
   add_format(shape, "chamber-result/1");
   add_derived<D, Judgement>(
       shape, "judgement", judgement_shape(), [](const D& one) { return one.conclusion.judgement; },
-      "The checks' verdict, made worse by what stands in reasons.");
+      "The verdict of the checks, downgraded by any entry in reasons.");
   add_derived<D, int>(
       shape, "exit_code", count<int>(), [](const D& one) { return one.code(); }, "0, 1 or 4.");
   add_derived<D, std::vector<std::string>>(
       shape, "reasons", document::texts(), [](const D& one) { return one.conclusion.reasons; },
-      "What no check sees: an early end, a failed clean-up, a secret in an artifact.");
+      "Problems outside the checks: an early end, a failed clean-up, a secret in an artifact.");
   return shape.required("run", &D::run, run_record_shape(), "")
       .required("verdict", &D::verdict, verdict_shape(), "")
       .required("observed", &D::observed, observed_shape(), "")

@@ -87,7 +87,7 @@ Shape<RunRecord::Service> service_shape() {
 
 Shape<RunRecord::Harness> harness_shape() {
   using H = RunRecord::Harness;
-  return Object<H>("what the harness took")
+  return Object<H>("the harness's resource use")
       .required("cpu_seconds", &H::cpu_seconds, amount(), "")
       .required("cpu_share", &H::cpu_share, amount(), "")
       .required("peak_rss_bytes", &H::peak_rss_bytes, count<Bytes>(), "")
@@ -118,14 +118,15 @@ Shape<RunRecord::Footprint> footprint_shape() {
 
 Shape<RunRecord::Platform> platform_shape() {
   using P = RunRecord::Platform;
-  const Shape<P::Fact> fact = Object<P::Fact>("a fact")
-                                  .required("text", &P::Fact::text, any_text(), "")
-                                  .required("seen_in", &P::Fact::seen_in, any_text(), "The object that says it.");
-  return Object<P>("a platform that others made")
+  const Shape<P::Fact> fact =
+      Object<P::Fact>("a fact")
+          .required("text", &P::Fact::text, any_text(), "")
+          .required("seen_in", &P::Fact::seen_in, any_text(), "The Kubernetes object that shows it.");
+  return Object<P>("a user-deployed platform")
       .required("file", &P::file, any_text(), "")
       .required("found", &P::found, many(fact), "")
-      .required("remarks", &P::remarks, many(fact), "What is wrong with it, whatever the run showed.")
-      .required("stretched", &P::stretched, amount(), "How many times as long the scenario's times were.")
+      .required("remarks", &P::remarks, many(fact), "Warnings about its configuration, independent of the verdict.")
+      .required("stretched", &P::stretched, amount(), "The factor by which the scenario's times were multiplied.")
       .required("why_stretched", &P::why_stretched, any_text(), "");
 }
 

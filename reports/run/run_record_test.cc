@@ -67,16 +67,16 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{"Type", [](Json& j) { j["bring_up"]["tasks"][2]["end_s"] = "4"; },
                 "bring_up.tasks[2].end_s: \"4\" in quotes is text"},
         Mistake{"TypeInList", [](Json& j) { j["cleanup"]["left"] = Json::array({1}); },
-                "cleanup.left[0]: 1 is no text"},
-        Mistake{"Negative", [](Json& j) { j["duration_s"] = -1.5; }, "duration_s: -1.5 is too little"},
+                "cleanup.left[0]: 1 is not a string"},
+        Mistake{"Negative", [](Json& j) { j["duration_s"] = -1.5; }, "duration_s: -1.5 is too small"},
         Mistake{"Fraction", [](Json& j) { j["seed"] = 1.5; }, "seed: "},
-        Mistake{"TooMany", [](Json& j) { j["host"]["cpus"] = 1ULL << 40; }, "host.cpus: 1099511627776 is too much"},
+        Mistake{"TooMany", [](Json& j) { j["host"]["cpus"] = 1ULL << 40; }, "host.cpus: 1099511627776 is too large"},
         Mistake{"Component", [](Json& j) { j["stack"]["components"]["vault"] = "three"; }, "stack.components.vault: "},
         Mistake{"NotAnObject", [](Json& j) { j["scenario"] = 3; }, "scenario: expected a scenario, found"},
         Mistake{"NotAnObjectAtAll", [](Json& j) { j = Json::array(); },
                 "the file: expected the record of a run, found a list"},
         Mistake{"Version", [](Json& j) { j["format"] = "chamber-run/2"; },
-                "format: \"chamber-run/2\" is not what this program reads; right would be \"chamber-run/1\""}),
+                "format: the format \"chamber-run/2\" is not supported; expected \"chamber-run/1\""}),
     [](const testing::TestParamInfo<Mistake>& mistake) { return mistake.param.name; });
 
 }  // namespace

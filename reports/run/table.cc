@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <array>
 
 #include "harness/base/utf8.h"
@@ -88,6 +89,16 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   return out;
 }
 
+// The checks that every run has. The invariants of workloads and actions differ by scenario, so they are not among
+// them.
+bool is_automatic_pass(const CheckResult& result) {
+  constexpr std::array<std::string_view, 7> kAutomatic = {"history complete", "harness in time", "service restored ",
+                                                          "faults proved",    "nodes recovered", "enough operations ",
+                                                          "no_secret_leaked"};
+  return result.judgement == Judgement::kPass && result.not_enforced.empty() &&
+         std::ranges::any_of(kAutomatic, [&](std::string_view name) { return result.check.starts_with(name); });
+}
+
 std::string last_line(const Writer& writer, Judgement judgement, const Verdict& verdict, std::string_view remark = {}) {
   const std::string_view word = judgement == Judgement::kPass   ? "PASS"
                                 : judgement == Judgement::kFail ? "FAIL"
@@ -111,16 +122,29 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
   std::string out = fmt::format("{}  {}\n", writer.bold(escape_terminal(record.scenario.name)),
                                 writer.dim(escape_terminal(fmt::format("run {}, seed {}, {}", record.run, record.seed,
                                                                        seconds_text(record.duration_s)))));
-  for (const CheckResult& result : report.verdict.results) out += check_lines(writer, result);
+  std::uint64_t folded = 0;
+  for (const CheckResult& result : report.verdict.results) {
+    if (options.brief && is_automatic_pass(result)) {
+      ++folded;
+    } else {
+      out += check_lines(writer, result);
+    }
+  }
+  if (folded > 0) {
+    CheckResult automatic;
+    automatic.check = plural(folded, "automatic check") + " (--verbose lists them)";
+    automatic.judgement = Judgement::kPass;
+    out += check_lines(writer, automatic);
+  }
   for (const std::string& component : stand_ins(record)) {
-    out += fmt::format("  {} {} was played by a stand-in, not by the real engine\n",
+    out += fmt::format("  {} {} ran as a stand-in, not as the real server\n",
                        writer.judged(Judgement::kInconclusive, "! stand-in     "), escape_terminal(component));
     out += writer.wrapped(source_of_stand_in(record, component), 18);
   }
   for (const DefectFinding& finding : defect_findings(report)) out += writer.wrapped(finding.text, 2);
   std::string_view remark = known_defect_of(report).empty() ? "" : ", known defect";
   if (options.is_broken && conclusion.judgement == Judgement::kFail) {
-    remark = ", as it must: this run is broken on purpose";
+    remark = ", as expected: this run is broken on purpose";
   }
   out += last_line(writer, conclusion.judgement, report.verdict, remark);
   for (const std::string& reason : conclusion.reasons) out += writer.wrapped(reason, 2);

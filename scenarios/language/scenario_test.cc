@@ -72,33 +72,32 @@ TEST(Scenario, PartsHaveTypedParameters) {
   EXPECT_EQ(*delay.get<std::string>("direction"), "both");
   EXPECT_EQ(result->scenario.checks[0].parameters.get<Budget>("at_most")->name, "raft.election_budget");
   EXPECT_EQ(result->scenario.checks[1].parameters.get<Budget>("at_most")->fixed, Duration(std::chrono::seconds(3)));
-  EXPECT_EQ(delay.get<bool>("add").error().message(),
-            "the parameter \"add\" is 200ms, which is of another type than asked for");
+  EXPECT_EQ(delay.get<bool>("add").error().message(), "the parameter \"add\" is 200ms, which is not the expected type");
   EXPECT_EQ(delay.get<bool>("none").error().kind(), ErrorKind::kHarness);
   EXPECT_FALSE(delay.maybe<bool>("none")->has_value());
 }
 
 TEST(Scenario, TellsMistakesOfKeysAndValues) {
   EXPECT_EQ(complaint({.load = "[{workload: vault.registr, rate: 200/s}]"}),
-            "x.yaml:4:19: \"vault.registr\" is no value of \"workload\"; did you mean \"vault.register\"?");
+            "x.yaml:4:19: \"vault.registr\" is not a valid value of \"workload\"; did you mean \"vault.register\"?");
   EXPECT_EQ(complaint({.load = "[{workload: vault.register, rate: 200, kyes: 3}]"}),
             "x.yaml:4:41: \"200\" is not a rate; write a whole number per s, min or h, such as 200/s or 12/min\n"
             "x.yaml:4:46: unknown key \"kyes\" in a load of vault.register; did you mean \"keys\"?");
   EXPECT_EQ(complaint({.load = "[{workload: identity.token, rate: 200001/s}]"}),
-            "x.yaml:4:41: 200001/s is too much; at most 100000/s");
+            "x.yaml:4:41: 200001/s is too large; the maximum is 100000/s");
   EXPECT_EQ(complaint({.load = "[]"}), "x.yaml:4:7: 0 entries; write at least 1");
   EXPECT_EQ(complaint({.load = "{workload: vault.register}"}),
             "x.yaml:4:7: expected a list of load entries, found a map");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kil, target: vault.leader, for: 1s}]"}),
-            "x.yaml:5:23: \"kil\" is no value of \"do\"; did you mean \"kill\"?");
+            "x.yaml:5:23: \"kil\" is not a valid value of \"do\"; did you mean \"kill\"?");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kill, target: vault.leadr}]"}),
             "x.yaml:5:10: a fault of kill needs the key \"for\": How long it lasts; then it is undone.\n"
             "x.yaml:5:37: \"vault.leadr\" is not a target; did you mean \"vault.leader\"?");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: restart, target: vault-0, for: 1s}]"}),
             "x.yaml:5:49: unknown key \"for\" in a fault of restart; known: at, do, target");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: delay, target: vault.leader, add: 2m, for: 1s}]"}),
-            "x.yaml:5:57: 2m is too much; at most 1m");
-  EXPECT_EQ(complaint({.duration = "25h"}), "x.yaml:6:11: 25h is too much; at most 24h");
+            "x.yaml:5:57: 2m is too large; the maximum is 1m");
+  EXPECT_EQ(complaint({.duration = "25h"}), "x.yaml:6:11: 25h is too large; the maximum is 24h");
   EXPECT_EQ(complaint({.duration = "40"}), "x.yaml:6:11: \"40\" has no unit; write 40s or 40ms");
   EXPECT_EQ(complaint({.checks = "[{outage: vault.register}]"}),
             "x.yaml:7:10: a check of outage needs the key \"at_most\": A duration, or the name of a budget from the "
@@ -116,7 +115,7 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
   EXPECT_EQ(complaint({.more = "sed: 7\nseed: -1\nname: y\n"}),
             "x.yaml:8:1: unknown key \"sed\" in a scenario; did you mean \"seed\"?\n"
             "x.yaml:9:7: \"-1\" is not a whole number; write digits, such as 20\n"
-            "x.yaml:10:1: the key \"name\" is there twice, first at x.yaml:1:1; leave one of them out");
+            "x.yaml:10:1: duplicate key \"name\", first at x.yaml:1:1; remove one of them");
 }
 
 TEST(Scenario, TellsWhatDoesNotFitTogether) {

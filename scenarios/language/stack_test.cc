@@ -94,8 +94,8 @@ TEST(ResolvedStack, SaysWhatPodsAreSpreadOver) {
   EXPECT_EQ(*brief.stack.kubernetes_nodes, 2);
   EXPECT_EQ(*brief.stack.profile, "production") << "it is the same stack";
   EXPECT_EQ(counts("{profile: minimal, kubernetes: 2}"), counts("minimal"));
-  EXPECT_EQ(resolve("{vault: 3, kubernetes: 0}").complaint, "a:1:24: 0 is too little; at least 1");
-  EXPECT_EQ(resolve("{vault: 3, kubernetes: {nodes: 10}}").complaint, "a:1:32: 10 is too much; at most 9");
+  EXPECT_EQ(resolve("{vault: 3, kubernetes: 0}").complaint, "a:1:24: 0 is too small; the minimum is 1");
+  EXPECT_EQ(resolve("{vault: 3, kubernetes: {nodes: 10}}").complaint, "a:1:32: 10 is too large; the maximum is 9");
   EXPECT_TRUE(resolve("{kubernetes: 3}").complaint.starts_with("a:1:1: a map of components needs at least one of"));
 }
 

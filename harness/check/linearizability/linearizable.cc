@@ -107,7 +107,7 @@ void explain(const History& history, const ModelParts& parts, const Partition& p
                                history.when(example.until));
   result.evidence.push_back(fmt::format("{} operations conflict, of the {}{}{}:", example.operations.size(),
                                         partition.operations.size(), where,
-                                        example.smallest ? "" : " (fewer might do: not all was tried)"));
+                                        example.smallest ? "" : " (this set may not be minimal)"));
   for (const Operation* operation : example.operations) {
     if (result.evidence.size() > kMostLines) {
       result.evidence.emplace_back("…");
@@ -121,7 +121,7 @@ void explain(const History& history, const ModelParts& parts, const Partition& p
     order += history.call(*example.longest[i]);
   }
   if (example.longest.size() > kMostLines) order += fmt::format(", … {} in all", example.longest.size());
-  result.evidence.push_back(fmt::format("the longest order that was found: {}", order.empty() ? "none" : order));
+  result.evidence.push_back(fmt::format("the longest valid order found: {}", order.empty() ? "none" : order));
   result.drawing = draw(history, example.operations, example.longest);
 }
 
@@ -164,8 +164,8 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
     if (has(parts.lookers, operation.function) && !blind) ++looked;
   }
   if (result.operations < options.least_operations || looked == 0) {
-    result.summary = fmt::format("{} operations were ok, {} of them looked at what is there: too few to judge",
-                                 result.operations, looked);
+    result.summary =
+        fmt::format("{} operations were ok, {} of them observed a value: too few to judge", result.operations, looked);
     return result;
   }
 
@@ -188,7 +188,7 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
   } else {
     result.judgement = Judgement::kPass;
     result.summary =
-        fmt::format("{} operations on {} keys have an order", result.operations, partitions.partitions.size());
+        fmt::format("{} operations on {} keys are linearizable", result.operations, partitions.partitions.size());
   }
   result.took = now() - started;
   return result;

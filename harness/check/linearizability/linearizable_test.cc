@@ -170,7 +170,7 @@ TEST(Linearizable, TheLongestOrderGoesAsFarAsAPersonWould) {
   EXPECT_EQ(result.drawing[0].rank, 0);
   EXPECT_EQ(result.drawing[1].rank, 1);
   EXPECT_EQ(result.drawing[2].rank, std::nullopt);
-  EXPECT_THAT(result.evidence, Contains(HasSubstr("the longest order that was found: write(7, 1), write(7, 2)")));
+  EXPECT_THAT(result.evidence, Contains(HasSubstr("the longest valid order found: write(7, 1), write(7, 2)")));
 }
 
 TEST(Linearizable, AnAcknowledgedWriteThatWasDroppedFails) {
@@ -285,7 +285,7 @@ TEST(Linearizable, AVerdictStandsWithoutTimeForItsExplanation) {
   const CheckResult result = check_linearizable(history, {.workload = "register", .explanation = Duration(0)});
   EXPECT_EQ(result.judgement, Judgement::kFail);
   EXPECT_THAT(result.summary, HasSubstr("no order"));
-  EXPECT_THAT(result.evidence, Contains(HasSubstr("fewer might do")));
+  EXPECT_THAT(result.evidence, Contains(HasSubstr("may not be minimal")));
 }
 
 TEST(Linearizable, TheNumberOfThreadsDoesNotChangeTheAnswer) {

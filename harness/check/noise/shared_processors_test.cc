@@ -48,8 +48,8 @@ TEST(SharedProcessors, ALatencyThatTheyExplainIsInconclusive) {
   const Verdict verdict = judge_shared(builder);
   EXPECT_EQ(verdict.overall, Judgement::kInconclusive);
   EXPECT_THAT(verdict.results[2].summary, HasSubstr("180ms"));
-  EXPECT_THAT(verdict.results[2].summary, HasSubstr("processors the servers had to share"));
-  EXPECT_THAT(verdict.results[1].summary, HasSubstr("servers shared its processors for 12"));
+  EXPECT_THAT(verdict.results[2].summary, HasSubstr("CPUs the servers had to share"));
+  EXPECT_THAT(verdict.results[1].summary, HasSubstr("servers competed for CPUs for 12"));
 }
 
 TEST(SharedProcessors, WhatIsSlowerThanTheyExplainFails) {
@@ -77,7 +77,7 @@ TEST(SharedProcessors, WhatWasNotServedInACrowdIsInconclusive) {
   };
   const Verdict crowded = judged("10");
   EXPECT_EQ(crowded.overall, Judgement::kInconclusive);
-  EXPECT_THAT(crowded.results[2].summary, HasSubstr("too few processors for this stack"));
+  EXPECT_THAT(crowded.results[2].summary, HasSubstr("too few CPUs for this stack"));
   EXPECT_EQ(judged("3").overall, Judgement::kFail);
 }
 

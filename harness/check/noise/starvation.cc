@@ -88,8 +88,7 @@ CheckResult starvation_facts(const History& history, const std::vector<Window>& 
   if (starved.empty()) {
     const bool ours = std::any_of(history.events.begin(), history.events.end(),
                                   [](const Event& event) { return event.kind == EventKind::kLoadStart; });
-    result.summary = ours ? "the machine gave the run its time"
-                          : "whoever recorded this did not say whether the machine gave it its time";
+    result.summary = ours ? "the run got enough CPU time" : "the history does not record CPU starvation";
     return result;
   }
   Duration sum{};
@@ -101,11 +100,11 @@ CheckResult starvation_facts(const History& history, const std::vector<Window>& 
   std::stable_sort(longest.begin(), longest.end(),
                    [](const Window* a, const Window* b) { return a->to - a->from > b->to - b->from; });
   result.summary =
-      fmt::format("starved of CPU for {} of {}, the longest stretch {}", human(sum),
+      fmt::format("starved of CPU for {} of {}, the longest period {}", human(sum),
                   human(history.complete_until - history.origin), human(longest.front()->to - longest.front()->from));
   for (const Window* window : longest) {
     if (result.evidence.size() == kMostLines) {
-      result.evidence.push_back(fmt::format("… {} stretches in all", starved.size()));
+      result.evidence.push_back(fmt::format("… {} periods in all", starved.size()));
       break;
     }
     result.evidence.push_back(

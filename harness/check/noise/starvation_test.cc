@@ -94,7 +94,7 @@ TEST(Starvation, AnOutageThatTheMachineExplainsIsInconclusive) {
   EXPECT_EQ(verdict.overall, Judgement::kInconclusive);
   EXPECT_EQ(result(verdict, "outage w").judgement, Judgement::kInconclusive);
   EXPECT_THAT(result(verdict, "outage w").summary,
-              HasSubstr("1 outage, the longest 2.00s; but that can be the machine"));
+              HasSubstr("1 outage, the longest 2.00s; but the cause may be the machine"));
   EXPECT_EQ(result(verdict, "harness in time").judgement, Judgement::kInconclusive);
   EXPECT_THAT(result(verdict, "harness in time").summary, HasSubstr("starved of CPU for 1.90s"));
 }
@@ -146,7 +146,7 @@ TEST(Starvation, TimeOutsThatAllTouchItAreInconclusive) {
   const CheckResult inconclusive = result(judge_starved(builder, {never({"timeout"})}), "errors w");
   EXPECT_EQ(inconclusive.judgement, Judgement::kInconclusive);
   EXPECT_THAT(inconclusive.summary, HasSubstr("3 of "));
-  EXPECT_THAT(inconclusive.summary, HasSubstr("that can be the machine"));
+  EXPECT_THAT(inconclusive.summary, HasSubstr("the cause may be the machine"));
 }
 
 TEST(Starvation, OneTimeOutThatDoesNotTouchItFails) {

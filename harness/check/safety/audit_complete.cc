@@ -34,7 +34,7 @@ class AuditComplete {
     for (const auto& [number, request] : requests_) judge_request(number, request);
     for (const auto& [number, lines] : lines_) {
       if (requests_.contains(number)) continue;
-      note(strange_, fmt::format("a request numbered {} is in a log, and nobody made it", number));
+      note(strange_, fmt::format("request {} is in an audit log, but no client sent it", number));
     }
     conclude();
     return std::move(result_);
@@ -72,7 +72,7 @@ class AuditComplete {
     bool repeated = false;
     for (std::size_t side = 0; side < lines.size(); ++side) {
       if (lines.at(side) < request.answered && !std::exchange(lost, true)) {
-        const std::string_view where = lines.at(side) == 0 ? "in no log" : "not as often in the logs";
+        const std::string_view where = lines.at(side) == 0 ? "in no log" : "too rarely in the logs";
         note(lost_, fmt::format("answered, and {} {}: {}", where, kSides.at(side), history_.describe(*request.last)));
       }
       if (lines.at(side) > request.tried && !std::exchange(repeated, true)) {
@@ -90,8 +90,8 @@ class AuditComplete {
   void conclude() {
     std::erase_if(unread_, [this](std::uint64_t key) { return logs_.contains(key); });
     result_.summary = fmt::format(
-        "{} requests were answered: {} are missing in the audit logs, {} are there more than once, {} "
-        "nobody made",
+        "{} requests were answered: {} are missing from the audit logs, {} are logged more than once, {} logged ones "
+        "were never sent",
         result_.operations, lost_, repeated_, strange_);
     if (!unread_.empty() || logs_.empty()) {
       // What is in a log that can't be read isn't lost.

@@ -109,8 +109,8 @@ class HandedOut {
 
   void conclude() {
     result_.summary = fmt::format(
-        "{} {}s handed out, {} tried before anybody revoked them, {} revoked, {} answers: {} refused that were never "
-        "revoked, {} accepted more than {} after their revocation",
+        "{} {}s issued, {} used before their revocation, {} revoked, {} answers: {} refused that were never revoked, "
+        "{} accepted more than {} after their revocation",
         issued_, options_.what, alive_, revoked_, result_.operations, dead_, undead_, human(options_.bound));
     if (revoked_ > 0) {
       result_.budget = Budget{fmt::format("accepted after its revocation, {}", options_.workload),
@@ -123,16 +123,16 @@ class HandedOut {
     if (dead_ + undead_ > 0) {
       result_.judgement = Judgement::kFail;
     } else if (issued_ == 0) {
-      result_.summary = fmt::format("no {} was handed out", options_.what);
+      result_.summary = fmt::format("no {} was issued", options_.what);
     } else if (result_.operations == 0) {
-      result_.summary += "; nobody tried one";
+      result_.summary += "; none was used";
     } else if (!unanswered_.empty()) {
       result_.summary +=
           fmt::format("; {} were not tried at the end, the first {}", unanswered_.size(), unanswered_.front());
     } else if (seen_too_little(alive_, issued_)) {
       result_.summary += kSeenTooLittle;
     } else if (revoked_ == 0) {
-      result_.summary += "; no revocation was acknowledged, so a revoked one that still works could not be seen";
+      result_.summary += "; no revocation was acknowledged, so revocation was not tested";
     } else {
       result_.judgement = Judgement::kPass;
     }

@@ -100,7 +100,7 @@ TEST_F(HandedOutTest, IsInconclusiveWhenHalfWereNeverTriedBeforeTheirRevocation)
   use(1, 300, false, true);
   const CheckResult result = judge();
   EXPECT_EQ(result.judgement, Judgement::kInconclusive);
-  EXPECT_THAT(result.summary, HasSubstr("0 tried before anybody revoked them"));
+  EXPECT_THAT(result.summary, HasSubstr("0 used before their revocation"));
   add(Function::kIssue, 2, 0, 10);
   use(2, 300, true, true);
   EXPECT_EQ(judge().judgement, Judgement::kInconclusive);

@@ -38,10 +38,11 @@ std::map<std::uint64_t, KeyRecord> records_by_key(const History& history, std::s
 
 std::optional<std::string> why_unjudged(const History& history, std::uint64_t key, const KeyRecord& record) {
   if (!record.removals.empty()) {
-    return fmt::format("elements are removed from key {}: what is not shown may be gone", history.key_text(key));
+    return fmt::format("elements are removed from key {}, so a missing element is not necessarily lost",
+                       history.key_text(key));
   }
   if (record.nameless.empty()) return std::nullopt;
-  return fmt::format("an element without a value can't be looked for: {}", history.describe(*record.nameless.front()));
+  return fmt::format("an element without a value cannot be tracked: {}", history.describe(*record.nameless.front()));
 }
 
 std::vector<std::int64_t> elements_of(const History& history, const Operation& read) {

@@ -56,7 +56,7 @@ CheckResult check_lost_since(const History& history, const LostSinceOptions& opt
   std::vector<Window> faults = fault_windows(history);
   std::erase_if(faults, [&](const Window& one) { return !is_of_kind(one, options.fault); });
   if (faults.size() != 1) {
-    result.summary = fmt::format("it takes one {}, and there were {}", options.fault, faults.size());
+    result.summary = fmt::format("the check needs exactly one {}, but there were {}", options.fault, faults.size());
     return result;
   }
   const Window& fault = faults.front();
@@ -81,14 +81,14 @@ CheckResult check_lost_since(const History& history, const LostSinceOptions& opt
   result.summary =
       fmt::format("the last {} before {} are lost: {} of {} acknowledged; {} of {} keys were seen after it",
                   human(since), fault.what, lost.size(), result.operations, seen, keys);
-  if (!lost.empty()) result.evidence.push_back("the oldest that is lost: " + history.describe(*lost.front()));
+  if (!lost.empty()) result.evidence.push_back("the oldest lost write: " + history.describe(*lost.front()));
   if (!lost.empty() && lost.back()->start > fault.to) {
     result.judgement = Judgement::kFail;
-    result.evidence.push_back("lost, though it came after the fault: " + history.describe(*lost.back()));
+    result.evidence.push_back("lost, although written after the fault: " + history.describe(*lost.back()));
   } else if (since <= options.at_most && seen_too_little(seen, keys)) {
     result.summary += kSeenTooLittle;
   } else if (fault.from - first <= options.at_most) {
-    result.summary += "; nothing is older than the limit, so the loss of everything would have kept it";
+    result.summary += "; no write is older than the limit, so even a total loss would pass";
   } else {
     result.judgement = since <= options.at_most ? Judgement::kPass : Judgement::kFail;
     result.budget = Budget{result.check, seconds(options.at_most), seconds(since), "s", "scenario"};

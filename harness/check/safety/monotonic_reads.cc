@@ -29,14 +29,13 @@ class MonotonicReads {
       }
     }
     if (result_.operations < std::max<std::uint64_t>(1, options_.least_operations)) {
-      result_.summary = fmt::format(
-          "{} times a client read a key again of which it had seen something: too few to judge", result_.operations);
+      result_.summary =
+          fmt::format("{} repeated reads of a key by the same client: too few to judge", result_.operations);
       return std::move(result_);
     }
     result_.judgement = wrong_ == 0 ? Judgement::kPass : Judgement::kFail;
-    result_.summary =
-        fmt::format("{} times a client read a key again of which it had seen something, {} times it went back",
-                    result_.operations, wrong_);
+    result_.summary = fmt::format("{} repeated reads of a key by the same client, {} of them went back in time",
+                                  result_.operations, wrong_);
     return std::move(result_);
   }
 
@@ -48,7 +47,7 @@ class MonotonicReads {
       if (before != nullptr && !elements_of(history_, *before).empty()) {
         ++result_.operations;
         if (const auto gone = first_gone(*before, *read)) {
-          wrong(fmt::format("saw {} and then no more", history_.value_text(*gone)), *before, *read);
+          wrong(fmt::format("saw {} and later did not", history_.value_text(*gone)), *before, *read);
         }
       }
       before = read;

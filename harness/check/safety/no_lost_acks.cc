@@ -120,12 +120,12 @@ class LostAcks {
       const auto tried = tries.find(value);
       if (tried == tries.end()) {
         ++invented_;
-        evidence(fmt::format("invented: {} is in a final read of key {}, and nobody wrote it",
+        evidence(fmt::format("invented: {} is in a final read of key {}, but was never written",
                              history_.value_text(value), history_.key_text(any->key)));
       } else if (tried->second.possible == 0) {
-        note(invented_, "there although it failed", *tried->second.last);
+        note(invented_, "present although it failed", *tried->second.last);
       } else if (options_.duplicates_fail && count > tried->second.possible) {
-        note(duplicated_, fmt::format("there {} times", count), *tried->second.last);
+        note(duplicated_, fmt::format("present {} times", count), *tried->second.last);
       }
     }
   }
@@ -135,14 +135,15 @@ class LostAcks {
       looked_for_ += fate.fate == Fate::kNeverRead ? 0 : 1;
       if (fate.fate == Fate::kLost) {
         note(lost_, "lost", *fate.write);
-        evidence("  not shown by " + history_.describe(*fate.missed_by));
+        evidence("  missing from " + history_.describe(*fate.missed_by));
       }
       if (fate.fate != Fate::kStale) continue;
       ++missing_;
       if (longest_missing_.write == nullptr || fate.missing > longest_missing_.missing) longest_missing_ = fate;
     }
     for (const Operation* read : record.reads) {
-      if (read->final && !may_be_there(record, *read)) note(invented_, "invented: nobody wrote what it shows", *read);
+      if (read->final && !may_be_there(record, *read))
+        note(invented_, "invented: the value that it read was never written", *read);
     }
   }
 
@@ -165,9 +166,10 @@ class LostAcks {
     const std::uint64_t wrong = lost_ + invented_ + duplicated_;
     const std::uint64_t replaced = result_.operations - looked_for_;
     result_.summary = fmt::format(
-        "of {} acknowledged {} were looked for: {} lost, {} invented, {} duplicated; {} unknown ones were done",
+        "{} writes acknowledged, {} verified: {} lost, {} invented, {} duplicated; {} with an unknown outcome were "
+        "applied",
         result_.operations, looked_for_, lost_, invented_, duplicated_, recovered_);
-    if (replaced > 0) result_.summary += fmt::format("; {} were replaced before anybody looked", replaced);
+    if (replaced > 0) result_.summary += fmt::format("; {} were overwritten before any read", replaced);
     if (wrong > kMostEvidence) result_.evidence.push_back(fmt::format("… {} in all", wrong));
     tell_missing();
     if (wrong > 0) {
@@ -187,8 +189,8 @@ class LostAcks {
   void tell_missing() {
     if (missing_ == 0) return;
     result_.summary +=
-        fmt::format("; {} were there, and for up to {} not shown", missing_, human(longest_missing_.missing));
-    evidence("there, and not shown: " + history_.describe(*longest_missing_.write));
+        fmt::format("; {} were stored but invisible for up to {}", missing_, human(longest_missing_.missing));
+    evidence("stored but not visible: " + history_.describe(*longest_missing_.write));
     evidence("  by " + history_.describe(*longest_missing_.missed_by));
   }
 

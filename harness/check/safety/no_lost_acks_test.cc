@@ -37,7 +37,7 @@ TEST(NoLostAcks, EverythingThereIsAPass) {
   final_list(builder, 1, {10, 11}, 100);
   const CheckResult result = check_acks(builder.history());
   EXPECT_EQ(result.judgement, Judgement::kPass) << result.summary;
-  EXPECT_THAT(result.summary, HasSubstr("1 unknown ones were done"));
+  EXPECT_THAT(result.summary, HasSubstr("1 with an unknown outcome were applied"));
 }
 
 TEST(NoLostAcks, EachKindOfWrongIsNamed) {
@@ -46,8 +46,8 @@ TEST(NoLostAcks, EachKindOfWrongIsNamed) {
     std::string evidence;
   };
   for (const Case& wrong : std::vector<Case>{{{10}, "lost: process 2 append(1, 11) ok"},
-                                             {{10, 11, 12}, "there although it failed: process 3 append(1, 12) fail"},
-                                             {{10, 10, 11}, "there 2 times: process 1 append(1, 10)"},
+                                             {{10, 11, 12}, "present although it failed: process 3 append(1, 12) fail"},
+                                             {{10, 10, 11}, "present 2 times: process 1 append(1, 10)"},
                                              {{10, 11, 99}, "invented: 99"}}) {
     HistoryBuilder builder;
     builder.add("append", 1, Function::kAppend, 1, 10, 0, 1);

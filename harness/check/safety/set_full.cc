@@ -158,9 +158,9 @@ class SetFull {
         const auto tried = tries.find(value);
         if (tried != tries.end() && count <= tried->second.possible) continue;
         if (!told.insert(value).second) continue;
-        const char* what = tried == tries.end()          ? "nobody added it"
+        const char* what = tried == tries.end()          ? "it was never added"
                            : tried->second.possible == 0 ? "its add failed"
-                                                         : "it stands there too often";
+                                                         : "it is duplicated";
         wrong(fmt::format("{} is in a read, and {}: {}", history_.value_text(value), what, history_.describe(*read)));
         if (tried != tries.end() && tried->second.possible > 0) {
           ++duplicated_;
@@ -175,7 +175,7 @@ class SetFull {
     ++counts_[static_cast<std::size_t>(fate.fate)];
     if (fate.recovered) ++recovered_;
     if (fate.fate == Fate::kLost) {
-      wrong(fmt::format("lost, not shown {} after it was known: {}", human(fate.late), history_.describe(*fate.add)));
+      wrong(fmt::format("lost, missing {} after it was known: {}", human(fate.late), history_.describe(*fate.add)));
     }
     if (fate.fate == Fate::kStale && fate.late > slowest_) {
       slowest_ = fate.late;
@@ -193,7 +193,7 @@ class SetFull {
         fates_.size(), lost, counts_[static_cast<std::size_t>(Fate::kStale)], unread, recovered_, invented_,
         duplicated_, human(slowest_));
     if (slowest_add_ != nullptr) {
-      result_.evidence.push_back(fmt::format("the slowest to be visible: {}", history_.describe(*slowest_add_)));
+      result_.evidence.push_back(fmt::format("the slowest to become visible: {}", history_.describe(*slowest_add_)));
     }
     if (wrong_ > kMostLines) result_.evidence.push_back(fmt::format("… {} in all", wrong_));
     bool in_time = true;

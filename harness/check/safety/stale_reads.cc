@@ -44,7 +44,7 @@ void judge_denied_objects(const History& history, const std::string& workload, C
   std::erase_if(denied, [&](const Operation* read) { return history.name(read->error) != kDeniedObject; });
   if (denied.empty()) return;
   result.judgement = Judgement::kFail;
-  result.summary += fmt::format("; {} reads were told that an acknowledged object does not exist", denied.size());
+  result.summary += fmt::format("; {} reads got 'not found' for an acknowledged object", denied.size());
   result.evidence.push_back("the first: " + history.describe(*denied.front()));
 }
 

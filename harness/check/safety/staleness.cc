@@ -99,7 +99,7 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
     StalenessOptions plain = options;
     plain.counts_faults = true;
     CheckResult result = check_staleness(without_time_of_faults(history), plain);
-    result.summary += "; times are without those of faults";
+    result.summary += "; time during faults is not counted";
     return result;
   }
   CheckResult result;
@@ -116,9 +116,7 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   }
   if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
     result.summary = fmt::format(
-        "of {} reads {} began more than {} after an acknowledged write: of the others none can be too old, and these "
-        "are "
-        "too few to judge",
+        "of {} reads only {} began more than {} after an acknowledged write and could be too old: too few to judge",
         reads, result.operations, human(allowed));
     return result;
   }
@@ -135,7 +133,7 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   constexpr std::size_t kMostExamples = 3;
   for (std::size_t i = 0; i < std::min(kMostExamples, stale.size()); ++i) {
     result.evidence.push_back(fmt::format("{} old: {}", human(stale[i].age()), history.describe(*stale[i].read)));
-    result.evidence.push_back(fmt::format("does not show: {}", history.describe(*stale[i].missed)));
+    result.evidence.push_back(fmt::format("missed: {}", history.describe(*stale[i].missed)));
   }
   result.judgement = Judgement::kPass;
   if (!options.at_most) return result;

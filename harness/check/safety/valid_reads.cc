@@ -73,7 +73,7 @@ class ReadValidation {
           break;
         }
         if (std::exchange(found->second.last_shown_by, read) == read) {
-          reject(fmt::format("{} is there twice", history_.value_text(value)), *read);
+          reject(fmt::format("{} appears twice", history_.value_text(value)), *read);
           break;
         }
         const Operation& append = *found->second.append;

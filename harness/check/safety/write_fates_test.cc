@@ -81,7 +81,7 @@ TEST_F(LostWritesTest, AWriteThatWasDroppedAndOverwrittenIsFoundByWhoReadBetween
   read(3, 100, true);
   const CheckResult result = judge();
   EXPECT_EQ(result.judgement, Judgement::kFail);
-  EXPECT_THAT(result.summary, HasSubstr("of 3 acknowledged 3 were looked for: 1 lost"));
+  EXPECT_THAT(result.summary, HasSubstr("3 writes acknowledged, 3 verified: 1 lost"));
   EXPECT_THAT(result.evidence, Contains(HasSubstr("lost: process 1 write(1, 2) ok")));
   EXPECT_EQ(judge(false).judgement, Judgement::kPass) << "a read that may be old proves nothing";
 }
@@ -110,7 +110,7 @@ TEST_F(LostWritesTest, WhatIsThereAgainWasNotLost) {
   read(1, 100, true);
   const CheckResult result = judge();
   EXPECT_EQ(result.judgement, Judgement::kPass);
-  EXPECT_THAT(result.summary, HasSubstr("1 were there, and for up to 41ms not shown"));
+  EXPECT_THAT(result.summary, HasSubstr("1 were stored but invisible for up to 41ms"));
 }
 
 TEST_F(LostWritesTest, WhatWasReplacedBeforeAnybodyLookedIsCountedAndTold) {
@@ -118,9 +118,9 @@ TEST_F(LostWritesTest, WhatWasReplacedBeforeAnybodyLookedIsCountedAndTold) {
   read(4, 1000, true);
   const CheckResult blind = judge();
   EXPECT_EQ(blind.judgement, Judgement::kInconclusive);
-  EXPECT_THAT(blind.summary, HasSubstr("of 4 acknowledged 1 were looked for"));
-  EXPECT_THAT(blind.summary, HasSubstr("3 were replaced before anybody looked"));
-  EXPECT_THAT(blind.summary, HasSubstr("as likely be missed as seen"));
+  EXPECT_THAT(blind.summary, HasSubstr("4 writes acknowledged, 1 verified"));
+  EXPECT_THAT(blind.summary, HasSubstr("3 were overwritten before any read"));
+  EXPECT_THAT(blind.summary, HasSubstr("could easily be missed"));
   read(1, 150);
   EXPECT_EQ(judge().judgement, Judgement::kInconclusive) << "half";
   read(2, 250);
@@ -144,7 +144,7 @@ TEST_F(LostWritesTest, WhatMayBeRightIsNoLoss) {
   read(5, 400, true);
   const CheckResult result = judge();
   EXPECT_EQ(result.judgement, Judgement::kPass) << result.summary;
-  EXPECT_THAT(result.summary, HasSubstr("of 4 acknowledged 3 were looked for")) << "all but 2";
+  EXPECT_THAT(result.summary, HasSubstr("4 writes acknowledged, 3 verified")) << "all but 2";
 }
 
 // Of a value under a key: there is an order of the writes, in real time, behind which the final read comes.

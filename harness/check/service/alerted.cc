@@ -110,8 +110,8 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     const std::string what = fmt::format("{} at {}", fault.what, history.when(fault.from));
     if (!told.after || *told.after > options.within) {
       ++wrong;
-      result.evidence.push_back(told.after ? fmt::format("{}: told of after {}", what, human(*told.after))
-                                           : fmt::format("{}: not told of", what));
+      result.evidence.push_back(told.after ? fmt::format("{}: alert after {}", what, human(*told.after))
+                                           : fmt::format("{}: no alert", what));
       continue;
     }
     longest = std::max(longest, *told.after);
@@ -123,9 +123,9 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
           fmt::format("{}: its alert did not clear within {}", what, human(options.clears_within)));
     } else if (told.stayed) {
       too_early = true;
-      result.evidence.push_back(fmt::format("{}: its alert was there at the last look", what));
+      result.evidence.push_back(fmt::format("{}: its alert was still firing at the last poll", what));
     } else {
-      result.evidence.push_back(fmt::format("{}: told of after {}", what, human(*told.after)));
+      result.evidence.push_back(fmt::format("{}: alert after {}", what, human(*told.after)));
     }
   }
   if (result.operations == 0) {
@@ -133,13 +133,14 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     return result;
   }
   if (wrong == 0 && too_early) {
-    result.summary = "nobody looked at the alerts for long enough after the faults";
+    result.summary = "the alerts were not watched for long enough after the faults";
     return result;
   }
   result.judgement = wrong == 0 ? Judgement::kPass : Judgement::kFail;
   result.budget = Budget{result.check, seconds(options.within), seconds(longest), "s", "scenario"};
-  result.summary = wrong == 0 ? fmt::format("each of {} was told of within {}", result.operations, human(longest))
-                              : fmt::format("{} of {} were not told of as they should", wrong, result.operations);
+  result.summary = wrong == 0
+                       ? fmt::format("each of {} raised an alert within {}", result.operations, human(longest))
+                       : fmt::format("{} of {} had a missing, late or uncleared alert", wrong, result.operations);
   if (wrong != 0) result.budget.reset();
   return result;
 }
@@ -148,7 +149,7 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
   CheckResult result;
   result.check = "no other alert";
   if (!last_look(history)) {
-    result.summary = "nobody looked at the alerts";
+    result.summary = "the alerts were not watched";
     return result;
   }
   const std::vector<Window> faults = fault_windows(history);
@@ -163,7 +164,7 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
     if (!explained) result.evidence.push_back(text_of(alert, history));
   }
   result.judgement = result.evidence.empty() ? Judgement::kPass : Judgement::kFail;
-  result.summary = fmt::format("of {} alerts {} are for none of the faults", result.operations, result.evidence.size());
+  result.summary = fmt::format("of {} alerts, {} match no fault", result.operations, result.evidence.size());
   return result;
 }
 

@@ -47,7 +47,7 @@ TEST_F(AlertedTest, NoneIsAFailure) {
   seen_until(40);
   const CheckResult result = check_alerted(history_, kKilled);
   EXPECT_EQ(result.judgement, Judgement::kFail);
-  EXPECT_THAT(result.evidence, ElementsAre(HasSubstr("not told of")));
+  EXPECT_THAT(result.evidence, ElementsAre(HasSubstr(": no alert")));
 }
 
 TEST_F(AlertedTest, NoneIsAskedForAFaultThatWasNotDone) {

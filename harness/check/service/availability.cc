@@ -64,7 +64,7 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
   const double share = static_cast<double>(good) / static_cast<double>(result.operations);
   result.budget = Budget{result.check, options.at_least * kPercent, share * kPercent, "%", options.source, false};
   result.judgement = share >= options.at_least ? Judgement::kPass : Judgement::kFail;
-  result.summary = fmt::format("{} of {} {} were served: {:.3f} %, {:.3f} % are asked for", good, result.operations,
+  result.summary = fmt::format("{} of {} {} were served: {:.3f} %, {:.3f} % required", good, result.operations,
                                to_string(options.which), share * kPercent, options.at_least * kPercent);
   // The error budget: how many may fail, and what of it is spent.
   const double allowed = (1 - options.at_least) * static_cast<double>(result.operations);
@@ -82,7 +82,7 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
   for (const auto& [kind, count] : failures) {
     const auto& [outcome, error, node] = kind;
     result.evidence.push_back(fmt::format("{} {}: {}{}", count, to_string(outcome),
-                                          error == 0 ? std::string_view("no class of error") : history.name(error),
+                                          error == 0 ? std::string_view("no error class") : history.name(error),
                                           node == 0 ? "" : fmt::format(", from {}", history.name(node))));
   }
   return result;

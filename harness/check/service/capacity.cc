@@ -66,7 +66,7 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
     if (carried_all) highest = step.per_second;
     result.evidence.push_back(fmt::format(
         "{:.0f}/s: {} of {:.0f} served, p{:g} {}{}{}", step.per_second, carried.served, scheduled,
-        options.quantile * 100, human(observed), carries ? "" : ": not carried",
+        options.quantile * 100, human(observed), carries ? "" : ": not sustained",
         without_cpu > Duration{} ? fmt::format("; the machine was starved of CPU for {}", human(without_cpu)) : ""));
     from = to;
   }
@@ -78,11 +78,11 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
   result.judgement = highest >= options.at_least ? Judgement::kPass
                      : knee_is_known             ? Judgement::kFail
                                                  : Judgement::kInconclusive;
-  result.summary = fmt::format("{:.0f}/s are carried with p{:g} within {}{}; {:.0f}/s are asked for", highest,
-                               options.quantile * 100, human(options.within),
-                               carried_all ? ", and more was not tried" : "", options.at_least);
+  result.summary =
+      fmt::format("{:.0f}/s sustained with p{:g} within {}{}; {:.0f}/s required", highest, options.quantile * 100,
+                  human(options.within), carried_all ? ", the highest rate tried" : "", options.at_least);
   if (result.judgement == Judgement::kInconclusive) {
-    result.summary += "; but what was not carried can be the machine, which was starved of CPU";
+    result.summary += "; but the cause may be the machine, which was starved of CPU";
   }
   return result;
 }

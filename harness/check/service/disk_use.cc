@@ -58,7 +58,8 @@ std::string course_of(const std::string& node, const std::vector<DiskSample>& lo
                                  mebibytes(last.reading.bytes));
   if (more >= 1) text += fmt::format(", {:.1f} MiB more each second", more / seconds(last.at - first.at));
   if (last.reading.most_in.empty()) return text;
-  return text + fmt::format("; the most in {}: {:.0f} MiB", last.reading.most_in, mebibytes(last.reading.most_bytes));
+  return text +
+         fmt::format("; the largest is {}: {:.0f} MiB", last.reading.most_in, mebibytes(last.reading.most_bytes));
 }
 
 }  // namespace
@@ -88,7 +89,7 @@ CheckResult check_disk_use(const History& history, const DiskUseOptions& options
     most = std::max(most, looks.back().reading.bytes);
   }
   if (late == 0 || late < result.evidence.size()) {
-    result.summary = "not every node's disk was looked at after the load";
+    result.summary = "not every node's disk was measured after the load";
     return result;
   }
   result.budget = Budget{result.check, mebibytes(options.at_most), mebibytes(most), "MiB", "scenario"};

@@ -54,7 +54,7 @@ TEST_F(DiskUseTest, TheFullestDiskAtTheEndCounts) {
   const CheckResult full = check_disk_use(history_, kOptions);
   EXPECT_EQ(full.judgement, Judgement::kFail);
   EXPECT_THAT(full.summary, HasSubstr("240 MiB"));
-  EXPECT_THAT(full.evidence.at(1), HasSubstr("20.0 MiB more each second; the most in postgres/pg wal: 120 MiB"));
+  EXPECT_THAT(full.evidence.at(1), HasSubstr("20.0 MiB more each second; the largest is postgres/pg wal: 120 MiB"));
 }
 
 // By the definition, node by node: the last look counts, and it must be after the load.

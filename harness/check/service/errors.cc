@@ -50,10 +50,10 @@ CheckResult check_errors(const History& history, const ErrorsOptions& options) {
     const bool allowed = is_allowed(options, name);
     if (!allowed) wrong += found.count;
     result.evidence.push_back(fmt::format("{} {}: {}, the first: {}", found.count, allowed ? "allowed" : "NOT allowed",
-                                          name.empty() ? "no class of error" : name, history.describe(*found.first)));
+                                          name.empty() ? "no error class" : name, history.describe(*found.first)));
   }
   if (wrong > 0) result.judgement = Judgement::kFail;
-  result.summary = fmt::format("{} of {} {} failed in a way that is not allowed", wrong, result.operations,
+  result.summary = fmt::format("{} of {} {} failed with an error that is not allowed", wrong, result.operations,
                                to_string(options.which));
   if (!options.only.empty()) result.summary += fmt::format("; allowed: {}", fmt::join(options.only, ", "));
   if (!options.never.empty()) result.summary += fmt::format("; never: {}", fmt::join(options.never, ", "));

@@ -52,7 +52,7 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   }
   result.operations = latencies.size();
   if (latencies.size() < std::max<std::uint64_t>(1, options.least_operations)) {
-    result.summary = fmt::format("{} operations were waited for in those windows: too few to judge", latencies.size());
+    result.summary = fmt::format("{} operations in those windows: too few to judge", latencies.size());
     return result;
   }
   const Duration observed = exact_quantile(latencies, options.quantile);
@@ -60,8 +60,8 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
       result.check, seconds(options.at_most) * kMilliseconds, seconds(observed) * kMilliseconds, "ms", options.source,
       true};
   result.judgement = observed <= options.at_most ? Judgement::kPass : Judgement::kFail;
-  result.summary = fmt::format("{} of {} operations is {}, {} are allowed", quantile, latencies.size(), human(observed),
-                               human(options.at_most));
+  result.summary = fmt::format("{} of {} operations is {}, the limit is {}", quantile, latencies.size(),
+                               human(observed), human(options.at_most));
   for (auto& [kind, times] : kinds) {
     const auto slow = std::ranges::count_if(times, [&](Duration time) { return time > options.at_most; });
     const bool too_many = beyond_chance(static_cast<std::uint64_t>(slow), times.size(), 1 - options.quantile);

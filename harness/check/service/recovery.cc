@@ -73,15 +73,15 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     if (!outage.kind || outage.to - lifted <= observed) continue;
     observed = outage.to - lifted;
     result.evidence.push_back(
-        fmt::format("no {} operation was well served until {} after it", to_string(*outage.kind), human(observed)));
+        fmt::format("no {} operation succeeded in time until {} after it", to_string(*outage.kind), human(observed)));
   }
   const bool back = !is_bad(slices.back(), options.share);
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};
   result.summary = fmt::format(
-      "well served again {} after the harm was lifted; until the end of the load {} operations failed and {} took "
-      "longer than {}",
+      "recovered {} after the fault was removed; until the end of the load {} operations failed and {} took longer "
+      "than {}",
       human(observed), sum.failed, sum.slow, human(options.slower_than));
-  if (!back) result.summary = "not well served when the load ended; " + result.summary;
+  if (!back) result.summary = "not recovered when the load ended; " + result.summary;
   if (observed > options.at_most) {
     result.judgement = Judgement::kFail;
   } else {

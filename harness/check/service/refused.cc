@@ -51,7 +51,7 @@ CheckResult check_refused(const History& history, const RefusedOptions& options)
     if (++passed <= kShown) result.evidence.push_back(history.describe(*operation));
   }
   if (result.operations < options.least_operations) {
-    result.summary = fmt::format("{} operations were tried while a fault was on, {} are needed", result.operations,
+    result.summary = fmt::format("{} operations were tried during a fault, {} are needed", result.operations,
                                  options.least_operations);
     return result;
   }

@@ -62,10 +62,10 @@ CheckResult check_throughput(const History& history, const ThroughputOptions& op
   const double observed = static_cast<double>(worst.served) / seconds(options.over);
   result.budget = Budget{result.check, options.at_least, observed, "/s", "scenario", false};
   result.judgement = observed >= options.at_least ? Judgement::kPass : Judgement::kFail;
-  result.summary = fmt::format("in the worst {} {:.1f} {} a second were served, {:.1f} are asked for",
+  result.summary = fmt::format("in the worst {}, {:.1f} {} per second were served, {:.1f} required",
                                human(options.over), observed, to_string(options.which), options.at_least);
-  result.evidence.push_back(
-      fmt::format("from {:.3f} s after the load's start on {} were served", seconds(worst.from - *from), worst.served));
+  result.evidence.push_back(fmt::format("from {:.3f} s after the start of the load, {} were served",
+                                        seconds(worst.from - *from), worst.served));
   return result;
 }
 

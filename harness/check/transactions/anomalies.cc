@@ -22,14 +22,14 @@ struct AnomalyText {
 };
 
 constexpr std::array<AnomalyText, kAnomalies> kAnomalyTexts = {{
-    {"a value that nobody wrote", Isolation::kReadUncommitted},
+    {"a value that was never written", Isolation::kReadUncommitted},
     {"a value twice in a list", Isolation::kReadUncommitted},
     {"contradicting orders", Isolation::kReadUncommitted},
     {"G0, dirty write", Isolation::kReadUncommitted},
     {"G1a, aborted read", Isolation::kReadCommitted},
     {"G1b, intermediate read", Isolation::kReadCommitted},
     {"G1c, circular information flow", Isolation::kReadCommitted},
-    {"a read of what was not yet written", Isolation::kReadCommitted},
+    {"a read of a value before it was written", Isolation::kReadCommitted},
     {"lost update", Isolation::kRepeatableRead},
     {"internal inconsistency", Isolation::kRepeatableRead},
     {"G-single, read skew", Isolation::kRepeatableRead},
@@ -91,7 +91,7 @@ CheckResult Findings::result(std::string check, std::uint64_t operations, std::s
     result.judgement = Judgement::kPass;
     result.summary = fmt::format("{} transactions show nothing that {} forbids", operations, to_string(options_.level));
     if (looked_at_ < operations) {
-      result.summary += fmt::format("; {} of them only wrote what nobody looked for", operations - looked_at_);
+      result.summary += fmt::format("; {} of them only wrote values that were never read", operations - looked_at_);
     }
     if (seen_too_little(looked_at_, operations)) {
       result.judgement = Judgement::kInconclusive;
@@ -262,9 +262,8 @@ void TransactionGraph::find_rivals(DependencyGraph& graph, std::span<const Depen
         std::vector<Edge> cycle = there;
         cycle.insert(cycle.end(), back.begin(), back.end());
         std::vector<std::string> lines = words(cycle);
-        lines.back() =
-            fmt::format("T1 and T{} both wrote to {}: whichever was first, the way back to it closes a cycle",
-                        there.size() + 1, key_text(rivals.key));
+        lines.back() = fmt::format("T1 and T{} both wrote to {}: either order creates a cycle", there.size() + 1,
+                                   key_text(rivals.key));
         const bool lost = cycle.size() == 2 && there[0].key == rivals.key && back[0].key == rivals.key;
         findings.add(lost ? Anomaly::kLostUpdate : Anomaly::kGSingle, std::move(lines));
         any = true;
@@ -317,7 +316,7 @@ void TransactionGraph::find_impossible_orders(DependencyGraph& graph, const Depe
     reasons.push_back(fmt::format("T{} and T{} both wrote to {}", one, name(pair.second), key_text(keys.at(pair))));
   }
   if (reasons.empty()) return;
-  lines.push_back(fmt::format("{}: in whatever orders, a cycle closes", fmt::join(reasons, ", ")));
+  lines.push_back(fmt::format("{}: every order creates a cycle", fmt::join(reasons, ", ")));
   findings.add(Anomaly::kGNonadjacent, std::move(lines));
 }
 
@@ -325,7 +324,7 @@ std::string TransactionGraph::reason(const Edge& edge, std::size_t from, std::si
   const std::string version = history_.value_text(edge.value);
   switch (edge.kind) {
     case Dependency::kWriteWrite:
-      return fmt::format("T{} < T{}: T{} wrote {} to {} behind what T{} wrote", from, to, to, version,
+      return fmt::format("T{} < T{}: T{} wrote {} to {} after what T{} wrote", from, to, to, version,
                          key_text(edge.key), from);
     case Dependency::kWriteRead:
       return fmt::format("T{} < T{}: T{} read {} from {}, which T{} wrote", from, to, to, version, key_text(edge.key),
@@ -351,7 +350,7 @@ std::vector<std::string> TransactionGraph::words(const std::vector<Edge>& cycle)
   for (std::size_t i = 0; i < cycle.size(); ++i) {
     lines.push_back(reason(cycle[i], i + 1, (i + 1) % cycle.size() + 1));
   }
-  lines.emplace_back("no order has each of these before the next");
+  lines.emplace_back("no serial order satisfies all of these");
   return lines;
 }
 

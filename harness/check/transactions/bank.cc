@@ -36,7 +36,7 @@ class Bank {
     for (const Operation* operation : operations) {
       if (operation->function != Function::kRead || operation->outcome != Outcome::kOk) continue;
       if (operation->payload_size == 0) {
-        result_.summary = fmt::format("a read of all balances shows none: {}", history_.describe(*operation));
+        result_.summary = fmt::format("a read of all balances returned none: {}", history_.describe(*operation));
         return std::move(result_);
       }
       judge_read(*operation);
@@ -75,10 +75,10 @@ class Bank {
       wrong(fmt::format("{} accounts where the first read shows {}", balances.size(), first_->payload_size), read);
     } else if (!sum || sum != total_) {
       wrong(sum ? fmt::format("the accounts hold {} instead of {}", *sum, total_.value_or(0))
-                : std::string("the balances are too large for a sum"),
+                : std::string("the sum of the balances overflows"),
             read);
     } else if (!options_.overdraft && std::any_of(balances.begin(), balances.end(), [](auto b) { return b < 0; })) {
-      wrong("an account holds less than nothing", read);
+      wrong("an account has a negative balance", read);
     }
   }
   void wrong(const std::string& what, const Operation& read) {

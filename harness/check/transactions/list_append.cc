@@ -98,7 +98,7 @@ std::string ListAppend::collect() {
       }
       if (micro_op->kind == MicroOp::Kind::kAppend) {
         if (!table_.add(number, micro_op->values[0], i)) {
-          return fmt::format("{} was appended to {} twice, the second time by {}: each value may be once only",
+          return fmt::format("{} was appended to {} twice, the second time by {}: values must be unique",
                              history_.value_text(micro_op->values[0]), graph_.key_text(number), describe(i));
         }
         continue;
@@ -125,7 +125,7 @@ void ListAppend::order_versions() {
       judge_element(key.read_by, number, value);
       if (version != nullptr && version->position != VersionTable::kUnseen) {
         findings_.add(Anomaly::kDuplicate,
-                      {fmt::format("{} stands twice in {}", history_.value_text(value), graph_.key_text(number)),
+                      {fmt::format("{} appears twice in {}", history_.value_text(value), graph_.key_text(number)),
                        describe(key.read_by)});
       }
       const std::uint32_t writer = version == nullptr ? VersionTable::kNobody : version->writer;
@@ -148,7 +148,7 @@ void ListAppend::judge_element(std::uint32_t transaction, std::uint32_t key, std
   const VersionTable::Version* version = table_.find(key, value);
   if (version == nullptr) {
     findings_.add(Anomaly::kGarbage,
-                  {fmt::format("{} in {} was appended by nobody", history_.value_text(value), graph_.key_text(key)),
+                  {fmt::format("{} in {} was never appended", history_.value_text(value), graph_.key_text(key)),
                    describe(transaction)});
   } else if (graph_.is_failed(version->writer)) {
     findings_.add(Anomaly::kG1a, {fmt::format("{} in {} was appended by a transaction that failed",

@@ -260,7 +260,7 @@ TEST(ListAppend, RivalsWhoseOrdersExcludeEachOtherAreFound) {
   crossed.add({append(0, 1), list(1, {})}).add({append(0, 2), list(1, {})});
   const CheckResult result = check_list_append(crossed.history(), {.level = Isolation::kRepeatableRead});
   EXPECT_EQ(result.judgement, Judgement::kFail);
-  EXPECT_NE(fmt::format("{}", fmt::join(result.evidence, "\n")).find("in whatever orders"), std::string::npos);
+  EXPECT_NE(fmt::format("{}", fmt::join(result.evidence, "\n")).find("every order creates a cycle"), std::string::npos);
   EXPECT_EQ(check_list_append(crossed.history(), {.level = Isolation::kReadCommitted}).judgement, Judgement::kPass);
   TxnHistory one_way;
   one_way.add({append(1, 2), list(0, {})}).add({append(1, 4)}).add({append(0, 1), list(1, {})}).add({append(0, 2)});

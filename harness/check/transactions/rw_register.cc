@@ -111,7 +111,7 @@ std::string RwRegister::collect() {
       }
       if (micro_op->kind == MicroOp::Kind::kWrite && !table_.add(number, micro_op->values[0], i)) {
         met_a_value_twice_ = true;
-        return fmt::format("{} was written to {} twice, the second time by {}: each value may be once only",
+        return fmt::format("{} was written to {} twice, the second time by {}: values must be unique",
                            history_.value_text(micro_op->values[0]), graph_.key_text(number), describe(i));
       }
     }
@@ -164,7 +164,7 @@ void RwRegister::judge_version(const Access& access, std::uint32_t written) {
   };
   VersionTable::Version* version = table_.find(access.key, *access.value);
   if (version == nullptr) {
-    findings_.add(Anomaly::kGarbage, {fmt::format("{} was written by nobody", text()), describe(access.transaction)});
+    findings_.add(Anomaly::kGarbage, {fmt::format("{} was never written", text()), describe(access.transaction)});
     return;
   }
   version->position = 0;

@@ -43,8 +43,9 @@ TEST(ListAppend, EachAnomalyIsForbiddenFromItsLevelOn) {
                         "G1b");
   expect_forbidden_from(TxnHistory().add({append(1, 1), list(2, {2})}).add({append(2, 2), list(1, {1})}),
                         Isolation::kReadCommitted, "G1c");
-  expect_forbidden_from(TxnHistory().add({list(1, {9})}), Isolation::kReadUncommitted, "nobody wrote");
-  expect_forbidden_from(TxnHistory().add({list(1, {1}), append(1, 1)}), Isolation::kReadCommitted, "not yet written");
+  expect_forbidden_from(TxnHistory().add({list(1, {9})}), Isolation::kReadUncommitted, "never written");
+  expect_forbidden_from(TxnHistory().add({list(1, {1}), append(1, 1)}), Isolation::kReadCommitted,
+                        "before it was written");
   expect_forbidden_from(TxnHistory().add({append(1, 9)}).add({list(1, {9, 9})}), Isolation::kReadUncommitted, "twice");
   expect_forbidden_from(TxnHistory().add({append(1, 1)}).add({append(1, 2)}).add({list(1, {1, 2})}).add({list(1, {2})}),
                         Isolation::kReadUncommitted, "contradicting orders");
@@ -130,7 +131,7 @@ TEST(Transactions, LimitsGiveInconclusive) {
   EXPECT_EQ(check_list_append(made.history(), {}).judgement, Judgement::kPass);
   const CheckResult blind = check_rw_register(registers.history(), {});
   EXPECT_EQ(blind.judgement, Judgement::kInconclusive);
-  EXPECT_THAT(blind.summary, HasSubstr("9999 of them only wrote what nobody looked for"));
+  EXPECT_THAT(blind.summary, HasSubstr("9999 of them only wrote values that were never read"));
 }
 
 TEST(Transactions, WhoReadsOrWritesWhereOthersReadIsLookedAt) {
@@ -138,7 +139,7 @@ TEST(Transactions, WhoReadsOrWritesWhereOthersReadIsLookedAt) {
   lists.add({append(1, 1)}).add({append(2, 2)}).add({list(1, {})});
   const CheckResult result = check_list_append(lists.history(), {});
   EXPECT_EQ(result.judgement, Judgement::kPass);
-  EXPECT_THAT(result.summary, HasSubstr("1 of them only wrote what nobody looked for"));
+  EXPECT_THAT(result.summary, HasSubstr("1 of them only wrote values that were never read"));
   lists.add({append(2, 3)});
   EXPECT_EQ(check_list_append(lists.history(), {}).judgement, Judgement::kInconclusive) << "half";
 }

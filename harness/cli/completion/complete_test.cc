@@ -73,7 +73,7 @@ TEST_F(Complete, Commands) {
   EXPECT_THAT(words({""}), AllOf(IsSupersetOf({"run", "matrix", "up"}), Not(Contains("manual"))));
   EXPECT_THAT(words({"ma"}), ElementsAre("matrix"));
   EXPECT_THAT(words({"--json", "matrix", ""}), ElementsAre("plan", "run", "merge"));
-  EXPECT_EQ(complete(app_, {"doct"}).at(0).about, "Say what this machine offers and what it lacks");
+  EXPECT_EQ(complete(app_, {"doct"}).at(0).about, "Check that this machine can run chamber");
   EXPECT_THAT(words({}), IsEmpty());
   EXPECT_THAT(words({"no-such-command", ""}), IsEmpty());
 }

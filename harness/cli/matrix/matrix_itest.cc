@@ -130,7 +130,7 @@ TEST_F(MatrixTest, SurvivesTwentySigkills) {
   for (const json& test : result.at("cells")) {
     EXPECT_TRUE(seen.insert(test.at("id").get<std::string>()).second);
     EXPECT_EQ(test.at("status"), "passed");
-    ASSERT_EQ(test.at("attempts").size(), 1U) << "counted once";
+    ASSERT_EQ(test.at("attempts").size(), 1U) << "pass each shard once";
     EXPECT_EQ(test.at("flaky"), false) << "what was cut short is no flake";
     EXPECT_TRUE(fs::exists(root_ / "out-matrix" / test.at("attempts").at(0).at("folder").get<std::string>()));
     interrupted += test.at("interrupted").get<int>();
@@ -179,7 +179,7 @@ TEST_F(MatrixTest, ShardsMergeAndTheGateAnswers) {
   EXPECT_THAT(often.out, HasSubstr("7 of 7 required cases passed")) << "each counts once";
   const Ended half = chamber({"matrix", "merge", root_ / "shard-1", "--out", root_ / "half"});
   EXPECT_EQ(half.code, 4);
-  EXPECT_THAT(half.out, HasSubstr("no shard brought a result of it"));
+  EXPECT_THAT(half.out, HasSubstr("no shard has a result for it"));
   const Ended no = chamber({"gate", root_ / "half", "--rules", rules});
   EXPECT_EQ(no.code, 1);
   EXPECT_THAT(no.out, HasSubstr("gate g: NO"));
@@ -220,8 +220,8 @@ TEST_F(MatrixTest, ARunThatWasDeletedIsTold) {
   ASSERT_EQ(chamber({"matrix", "run", plan_of(2), "--out", out(), "--runner", null_runner(":")}).code, 0);
   fs::remove_all(root_ / "out-matrix/cells/case-1");
   const Ended merged = chamber({"matrix", "merge", out(), "--out", root_ / "merged"});
-  EXPECT_THAT(merged.out, HasSubstr("! The run of case-1 (attempt 1) is not there any more"));
-  EXPECT_THAT(text_of(root_ / "merged/summary.md"), HasSubstr("is not there any more"));
+  EXPECT_THAT(merged.out, HasSubstr("! The run of case-1 (attempt 1) no longer exists"));
+  EXPECT_THAT(text_of(root_ / "merged/summary.md"), HasSubstr("no longer exists"));
 }
 
 TEST_F(MatrixTest, BadInputIsToldBeforeAnythingRuns) {

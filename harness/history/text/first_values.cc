@@ -133,7 +133,7 @@ std::vector<std::string> assume_first_values(History& history, Instant at) {
     }
     history.operations.push_back(write);
     if (lines.size() == kMostLines) continue;
-    lines.push_back(fmt::format("key {} is taken to hold {} at first: it was seen there, and nobody had written it",
+    lines.push_back(fmt::format("key {} is assumed to start with {}: that value was read but never written",
                                 history.key_text(transactions ? place.second : place.first),
                                 history.value_text(value)));
   }

@@ -185,12 +185,13 @@ bool Reader::find_next() {
     all_ = at_++;
     skip_space();
   }
-  if (at_ == text_.size()) return !all_ || wrong(*all_, "the list that begins here is not closed: was the file cut?");
+  if (at_ == text_.size())
+    return !all_ || wrong(*all_, "the list that begins here is not closed; check whether the file is truncated");
   if (!all_ || text_[at_] != (text_[*all_] == '[' ? ']' : ')')) return true;
   ++at_;
   all_.reset();
   skip_space();
-  return at_ == text_.size() || wrong(at_, "something stands behind the end of the list that holds all");
+  return at_ == text_.size() || wrong(at_, "unexpected text after the end of the top-level list");
 }
 
 std::optional<Value> Reader::next() {
@@ -212,16 +213,18 @@ bool Reader::separators() {
   const bool is_map = parent.close == '}';
   const char wanted = is_map && parent.items % 2 == 1 ? ':' : ',';
   if (parent.items == 0 || (wanted == ',' && text_[at_] == parent.close)) return true;
-  if (text_[at_] != wanted) return wrong(at_, fmt::format("this is no JSON: a '{}' is missing here", wanted));
+  if (text_[at_] != wanted) return wrong(at_, fmt::format("invalid JSON: a '{}' is missing here", wanted));
   ++at_;
   skip_space();
   if (at_ == text_.size() || text_[at_] != parent.close) return true;
-  return wrong(at_, fmt::format("this is no JSON: nothing stands behind the '{}'", wanted));
+  return wrong(at_, fmt::format("invalid JSON: nothing follows the '{}'", wanted));
 }
 
 bool Reader::read_part() {
   skip_space();
-  const auto cut = [&] { return wrong(begin_, "what begins here has no end: was the file cut?"); };
+  const auto cut = [&] {
+    return wrong(begin_, "the value that begins here does not end; check whether the file is truncated");
+  };
   if (at_ == text_.size() || !separators()) return flaw_ ? false : cut();
   if (at_ == text_.size()) return cut();
   const std::size_t from = at_;
@@ -257,7 +260,7 @@ bool Reader::read_dispatch() {
     return true;
   }
   if (next == '<' || is_space(next)) {
-    return wrong(from, "nothing can read this back: Clojure prints #<…> for what has no text; leave it out");
+    return wrong(from, "#<…> is an unreadable Clojure object; remove it");
   }
   if (next == '#') return read_word();
   while (at_ < text_.size() && !ends_word(text_[at_], syntax_)) ++at_;
@@ -285,7 +288,7 @@ bool Reader::read_word() {
     if (word == "null" || word == "NaN") return add(Kind::kNothing, from);
     if (word == "true" || word == "false") return add(Kind::kOther, from);
     if (!is_digit(word[0]) && word[0] != '-') {
-      return wrong(from, "this is no JSON: a text stands in quotes, and true, false, null are written like this");
+      return wrong(from, "invalid JSON: put strings in quotes, and write true, false and null in lower case");
     }
     return add(whole_number(word) ? Kind::kNumber : Kind::kOther, from);
   }
@@ -301,7 +304,7 @@ bool Reader::read_word() {
 
 bool Reader::open(Kind kind, std::size_t from, char close) {
   if (open_.size() == kMostDepth) {
-    return wrong(from, fmt::format("more than {} lists and maps inside each other", kMostDepth));
+    return wrong(from, fmt::format("lists and maps are nested more than {} deep", kMostDepth));
   }
   at_ = from + (kind == Kind::kSet ? 2 : 1);
   open_.push_back({tokens_.size(), close});
@@ -311,10 +314,10 @@ bool Reader::open(Kind kind, std::size_t from, char close) {
 
 bool Reader::close() {
   const char end = text_[at_];
-  if (open_.empty()) return wrong(at_, fmt::format("a '{}' without its beginning", end));
+  if (open_.empty()) return wrong(at_, fmt::format("unmatched '{}'", end));
   const Open closed = open_.back();
   if (end != closed.close) {
-    return wrong(at_, fmt::format("a '{}' where a '{}' is due", end, closed.close));
+    return wrong(at_, fmt::format("found '{}', expected '{}'", end, closed.close));
   }
   Token& token = tokens_[closed.token];
   if (token.kind == Kind::kMap && closed.items % 2 == 1) return wrong(at_, "the last key of this map has no value");

@@ -58,19 +58,19 @@ TEST(Forms, TellsNumbersThatFitFromThoseThatDoNot) {
 
 TEST(Forms, TellsWhatIsWrongAndWhere) {
   const auto flaw = [](std::string_view text, Syntax syntax = Syntax::kEdn) { return read(text, syntax).back(); };
-  EXPECT_THAT(flaw("{:a 1} {:b"), StartsWith("7: what begins here has no end"));
+  EXPECT_THAT(flaw("{:a 1} {:b"), StartsWith("7: the value that begins here does not end"));
   EXPECT_THAT(flaw("[{:a 1}"), StartsWith("0: the list that begins here is not closed"));
   EXPECT_THAT(flaw("{:a 1 :b}"), StartsWith("8: the last key of this map has no value"));
-  EXPECT_THAT(flaw("{:a [1 2}"), StartsWith("8: a '}' where a ']' is due"));
-  EXPECT_THAT(flaw("{:a 1}}"), StartsWith("6: a '}' without its beginning"));
+  EXPECT_THAT(flaw("{:a [1 2}"), StartsWith("8: found '}', expected ']'"));
+  EXPECT_THAT(flaw("{:a 1}}"), StartsWith("6: unmatched '}'"));
   EXPECT_THAT(flaw("{:a \"b}"), StartsWith("4: the quote that begins here is not closed"));
-  EXPECT_THAT(flaw("{:a #<Object x>}"), StartsWith("4: nothing can read this back"));
-  EXPECT_THAT(flaw("[{:a 1}] {:a 2}"), StartsWith("9: something stands behind the end"));
-  EXPECT_THAT(flaw("{\"a\" 1}", Syntax::kJson), StartsWith("5: this is no JSON: a ':' is missing"));
-  EXPECT_THAT(flaw("{\"a\":1 \"b\":2}", Syntax::kJson), StartsWith("7: this is no JSON: a ',' is missing"));
-  EXPECT_THAT(flaw("{\"a\":1,}", Syntax::kJson), StartsWith("7: this is no JSON: nothing stands behind the ','"));
-  EXPECT_THAT(flaw("{\"a\":b}", Syntax::kJson), StartsWith("5: this is no JSON: a text stands in quotes"));
-  EXPECT_THAT(flaw("{" + std::string(1000, '[')), HasSubstr("more than 100 lists and maps inside each other"));
+  EXPECT_THAT(flaw("{:a #<Object x>}"), StartsWith("4: #<…> is an unreadable"));
+  EXPECT_THAT(flaw("[{:a 1}] {:a 2}"), StartsWith("9: unexpected text after the end"));
+  EXPECT_THAT(flaw("{\"a\" 1}", Syntax::kJson), StartsWith("5: invalid JSON: a ':' is missing"));
+  EXPECT_THAT(flaw("{\"a\":1 \"b\":2}", Syntax::kJson), StartsWith("7: invalid JSON: a ',' is missing"));
+  EXPECT_THAT(flaw("{\"a\":1,}", Syntax::kJson), StartsWith("7: invalid JSON: nothing follows the ','"));
+  EXPECT_THAT(flaw("{\"a\":b}", Syntax::kJson), StartsWith("5: invalid JSON: put strings in quotes"));
+  EXPECT_THAT(flaw("{" + std::string(1000, '[')), HasSubstr("lists and maps are nested more than 100 deep"));
 }
 
 // A random value, written as its canonical text and in another way that means the same.

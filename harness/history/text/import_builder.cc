@@ -52,8 +52,8 @@ Result<Operation*> ImportBuilder::begin(std::uint32_t process, Function function
   const auto [begun, is_new] = under_way_.emplace(process, Begun{number, offset});
   if (!is_new) {
     return wrong(offset,
-                 "process {} begins an operation before that of line {} has ended; a call that never came back ends as "
-                 "unknown, and a client that goes on after it gets a new number",
+                 "process {} begins an operation before that of line {} has ended; end a call without a response as "
+                 "unknown, and give the client a new process number after it",
                  process, line(begun->second.offset));
   }
   if (history_.operations.size() == kMostParts) return wrong(offset, "more operations than a history holds");
@@ -68,10 +68,10 @@ Result<Operation*> ImportBuilder::begin(std::uint32_t process, Function function
 Result<ImportBuilder::Begun> ImportBuilder::under_way(std::uint32_t process, std::size_t offset) const {
   const auto begun = under_way_.find(process);
   if (begun != under_way_.end()) return begun->second;
-  return wrong(offset,
-               "process {} ends an operation that it did not begin; a line with \"invoke\" and the same process comes "
-               "first, one for each call",
-               process);
+  return wrong(
+      offset,
+      "process {} ends an operation that it did not begin; add an \"invoke\" line with the same process before it",
+      process);
 }
 
 void ImportBuilder::completes(const Operation& operation) {
@@ -105,13 +105,13 @@ std::uint64_t ImportBuilder::text_number(std::string text) {
 Result<std::uint64_t> ImportBuilder::key(const Value& value) {
   if (value.kind() == Kind::kNumber && value.number() >= 0) return static_cast<std::uint64_t>(value.number());
   if (value.kind() == Kind::kText || values_ == Values::kAny) return kTextKey + text_number(value.text());
-  return wrong(value.offset(), "a key is a number from 0 to 2^63 - 1, or a text");
+  return wrong(value.offset(), "a key must be a number from 0 to 2^63 - 1, or a string");
 }
 
 Result<std::optional<std::int64_t>> ImportBuilder::value(const Value& value) {
   if (value.nothing()) return std::optional<std::int64_t>();
   if (value.kind() != Kind::kNumber && value.kind() != Kind::kText && values_ == Values::kPlain) {
-    return wrong(value.offset(), "a value is a whole number that 64 bits hold, a text, or null");
+    return wrong(value.offset(), "a value must be a 64-bit integer, a string or null");
   }
   // Larger numbers stand for texts: such a one becomes its digits.
   if (value.kind() == Kind::kNumber && value.number() < kTextValue) return std::optional(value.number());
@@ -135,7 +135,7 @@ Result<void> ImportBuilder::put_list(Operation& operation, const Value& list) {
   words_.clear();
   for (const Value item : list) {
     const auto word = CHAMBER_TRY(value(item));
-    if (!word) return wrong(item.offset(), "a list holds numbers and texts, and not nothing");
+    if (!word) return wrong(item.offset(), "a list may contain numbers and strings, but not null");
     words_.push_back(*word);
   }
   return put_payload(operation, words_);
@@ -159,13 +159,13 @@ Result<void> ImportBuilder::put_transaction(Operation& operation, const Value& l
     if (many) {
       for (const Value item : shown) {
         const auto word = CHAMBER_TRY(value(item));
-        if (!word) return wrong(item.offset(), "a list holds numbers and texts, and not nothing");
+        if (!word) return wrong(item.offset(), "a list may contain numbers and strings, but not null");
         values.push_back(*word);
       }
     } else if (const auto word = CHAMBER_TRY(value(shown))) {
       values.push_back(*word);
     }
-    if (!reads && values.empty()) return wrong(step.offset(), "what is written or appended has a value; {}", kRight);
+    if (!reads && values.empty()) return wrong(step.offset(), "a write or append needs a value; {}", kRight);
     // Knossos writes "read" and takes nothing for not known, Elle writes "r" and takes it for nothing.
     const bool known = !reads || !shown.nothing() || (ok && !step.at(0).is("read"));
     append_micro_op(words_, many ? MicroOp::Kind::kReadList : kind, on,
@@ -182,8 +182,7 @@ Result<void> ImportBuilder::find_unknowable() const {
     const bool has_value = operation.value.has_value() || operation.payload_size > 0;
     if (operation.outcome != Outcome::kUnknown || has_value || !writes(operation.function)) continue;
     return wrong(offsets_[i],
-                 "nobody can tell the value of this {}: its outcome is unknown, and the value would have come with the "
-                 "completion; write it where the call begins",
+                 "the value of this {} is missing and its outcome is unknown; put the value into the invocation",
                  to_string(operation.function));
   }
   return {};

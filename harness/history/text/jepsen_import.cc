@@ -169,14 +169,13 @@ Instant JepsenImporter::next_time(const Value& time) {
 
 Result<void> JepsenImporter::operation(const Value& map) {
   if (map.kind() != Kind::kMap) {
-    return builder_.wrong(map.offset(),
-                          "this is no operation; each is a map, such as {{:type :invoke, :process 0, :f "
-                          ":read, :value nil}}");
+    return builder_.wrong(
+        map.offset(), "not an operation; expected a map such as {{:type :invoke, :process 0, :f :read, :value nil}}");
   }
   const Fields fields = fields_of(map);
   const auto process = fields.process.nothing() ? 0 : forms::small_number(fields.process);
   if (fields.process.kind() == Kind::kNumber && !process) {
-    return builder_.wrong(fields.process.offset(), "a process is a number from 0 to 4294967295");
+    return builder_.wrong(fields.process.offset(), "a process must be a number from 0 to 4294967295");
   }
   if (!process) {
     note(fields);
@@ -187,9 +186,9 @@ Result<void> JepsenImporter::operation(const Value& map) {
     return completion(fields, *process, map.offset());
   }
   if (fields.type.nothing()) {
-    return builder_.wrong(map.offset(), "this operation has no :type; it is :invoke, :ok, :fail or :info");
+    return builder_.wrong(map.offset(), "this operation has no :type; use :invoke, :ok, :fail or :info");
   }
-  return builder_.wrong(fields.type.offset(), "{} is no :type; it is :invoke, :ok, :fail or :info",
+  return builder_.wrong(fields.type.offset(), "{} is not a valid :type; use :invoke, :ok, :fail or :info",
                         fields.type.written());
 }
 
@@ -209,9 +208,9 @@ Result<Function> JepsenImporter::function_of(const Fields& fields, std::size_t o
   }
   std::string names;
   for (const Meaning& meaning : kMeanings) names += fmt::format("{}:{}", names.empty() ? "" : ", ", meaning.name);
-  if (fields.function.nothing()) return builder_.wrong(offset, "this operation has no :f; it is one of {}", names);
-  return builder_.wrong(fields.function.offset(), "nothing here judges {}; what is judged has an :f of {}",
-                        fields.function.written(), names);
+  if (fields.function.nothing()) return builder_.wrong(offset, "this operation has no :f; use one of {}", names);
+  return builder_.wrong(fields.function.offset(), "{} is not supported; use an :f of {}", fields.function.written(),
+                        names);
 }
 
 Value JepsenImporter::without_key(const Fields& fields) {
@@ -232,9 +231,8 @@ Result<void> JepsenImporter::invocation(const Fields& fields, std::uint32_t proc
   if (was_wrong_) return {};
   const Function function = CHAMBER_TRY(function_of(fields, offset));
   if (fields.process.nothing() && builder_.is_under_way(process)) {
-    return builder_.wrong(offset,
-                          "this begins before the operation above it has ended, and neither has a :process; "
-                          "write which client each is of");
+    return builder_.wrong(
+        offset, "this operation overlaps the previous one, and neither has a :process; add a :process to each");
   }
   Operation& operation = *CHAMBER_TRY(builder_.begin(process, function, offset));
   operation.start = operation.intended = next_time(fields.time);

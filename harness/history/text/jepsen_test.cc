@@ -147,8 +147,7 @@ TEST(Jepsen, ARegisterMayBeginWithAValue) {
 {:process 1, :type :ok, :f :write, :value 4}
 )";
   const auto assumed = [](const std::string& text) { return read_jepsen(text)->assumptions; };
-  EXPECT_THAT(assumed(kRead),
-              ElementsAre("key 0 is taken to hold 3 at first: it was seen there, and nobody had written it"));
+  EXPECT_THAT(assumed(kRead), ElementsAre("key 0 is assumed to start with 3: that value was read but never written"));
   EXPECT_THAT(calls(read_jepsen(std::string(kRead) + kWrite)),
               ElementsAre("write(0, 3) ok", "read(0) → 3 ok", "write(0, 3) ok"));
   EXPECT_THAT(assumed(std::string(kWrite) + kRead), IsEmpty());
@@ -178,18 +177,18 @@ TEST(Jepsen, EveryMistakeIsToldWithItsPlace) {
       {"{:process 0 :type :invoke :f :read}\n{:process 0 :type :invoke :f :read}",
        "history.edn:2:1: process 0 begins an operation before that of line 1 has ended"},
       {"{:process 0 :type :ok :f :read :value 1}",
-       "history.edn:1:1: process 0 ends an operation that it did not begin; a line with \"invoke\""},
-      {"{:process 0 :type :invoke :f :frobnicate}",
-       "history.edn:1:30: nothing here judges :frobnicate; what is judged"},
+       "history.edn:1:1: process 0 ends an operation that it did not begin; add an \"invoke\" line"},
+      {"{:process 0 :type :invoke :f :frobnicate}", "history.edn:1:30: :frobnicate is not supported; use"},
       {"{:process 0 :type :invoke}", "history.edn:1:1: this operation has no :f"},
       {"{:process 0 :f :read}", "history.edn:1:1: this operation has no :type"},
-      {"{:process 0 :type :maybe :f :read}", "history.edn:1:19: :maybe is no :type"},
-      {"{:process -1 :type :invoke :f :read}", "history.edn:1:11: a process is a number"},
-      {"[0 :invoke :read nil]", "history.edn:1:2: this is no operation; each is a map"},
+      {"{:process 0 :type :maybe :f :read}", "history.edn:1:19: :maybe is not a valid :type"},
+      {"{:process -1 :type :invoke :f :read}", "history.edn:1:11: a process must be a number"},
+      {"[0 :invoke :read nil]", "history.edn:1:2: not an operation; expected a map"},
       {"{:process 0 :type :invoke :f :cas :value 7}", "history.edn:1:42: the value of a :cas is [old new]"},
       {"{:process 0 :type :invoke :f :transfer :value 7}", "the value of a :transfer is {:from 0, :to 1, :amount 5}"},
       {"{:process 0 :type :invoke :f :txn :value [[:r 1] 7]}", "history.edn:1:50: a transaction is a list of"},
-      {"{:process 0 :type :invoke :f :read} {:pro", "history.edn:1:37: what begins here has no end: was the file cut?"},
+      {"{:process 0 :type :invoke :f :read} {:pro",
+       "history.edn:1:37: the value that begins here does not end; check whether"},
   };
   for (const auto& [text, error] : mistakes) {
     const auto imported = read_jepsen(text);

@@ -83,7 +83,8 @@ std::optional<Member> JsonlImporter::find(std::string_view name, Nulls nulls) co
 Result<void> JsonlImporter::object(const Value& object) {
   object_ = object;
   ++objects_;
-  if (object.kind() != Kind::kMap) return builder_.wrong(object.offset(), "this is no JSON object; each line is one");
+  if (object.kind() != Kind::kMap)
+    return builder_.wrong(object.offset(), "not a JSON object; write one object per line");
   if (find("chamber") || (find("lines") && !find("kind"))) return header();
   ++lines_read_;
   const std::string kind = CHAMBER_TRY(text("kind", true));
@@ -91,7 +92,7 @@ Result<void> JsonlImporter::object(const Value& object) {
   const std::uint32_t number = CHAMBER_TRY(process());
   if (kind == "invoke") return invocation(number);
   const auto outcome = outcome_from(kind);
-  if (!outcome) return wrong("kind", "\"{}\" is no kind; it is invoke, ok, fail, unknown or event", kind);
+  if (!outcome) return wrong("kind", "\"{}\" is not a valid kind; use invoke, ok, fail, unknown or event", kind);
   return completion(number, *outcome);
 }
 
@@ -99,7 +100,7 @@ Result<void> JsonlImporter::object(const Value& object) {
 Result<std::uint32_t> JsonlImporter::process() const {
   const auto member = find("process");
   if (const auto number = member ? forms::small_number(member->value) : std::nullopt) return *number;
-  return wrong("process", "\"process\" is a number from 0 to 4294967295");
+  return wrong("process", "\"process\" must be a number from 0 to 4294967295");
 }
 
 Result<void> JsonlImporter::known_members(std::initializer_list<std::string_view> known) const {
@@ -108,21 +109,20 @@ Result<void> JsonlImporter::known_members(std::initializer_list<std::string_view
     ++it;
     const auto is_it = [&](std::string_view name) { return member.is(name); };
     if ((*it).nothing() || std::any_of(known.begin(), known.end(), is_it)) continue;
-    return builder_.wrong(member.offset(), "\"{}\" does not belong here; known are {}", member.text(),
-                          fmt::join(known, ", "));
+    return builder_.wrong(member.offset(), "unknown key \"{}\"; known keys: {}", member.text(), fmt::join(known, ", "));
   }
   return {};
 }
 
 Result<void> JsonlImporter::header() {
   if (objects_ != 1) {
-    return wrong(find("chamber") ? "chamber" : "lines", "a header stands in the first line only");
+    return wrong(find("chamber") ? "chamber" : "lines", "the header must be the first line");
   }
   CHAMBER_CHECK(known_members(
       {"chamber", "origin_ns", "origin_wall", "complete", "complete_until_ns", "incomplete_reason", "lines"}));
   const auto version = find("chamber");
   if (version && (version->value.kind() != Kind::kNumber || version->value.number() != 1)) {
-    return wrong("chamber", "this version of the format is not known; 1 is");
+    return wrong("chamber", "unsupported format version; expected 1");
   }
   History& history = builder_.history();
   if (find("origin_ns")) history.origin = CHAMBER_TRY(time("origin_ns"));
@@ -134,7 +134,7 @@ Result<void> JsonlImporter::header() {
   const auto lines = find("lines");
   if (!lines) return {};
   if (lines->value.kind() != Kind::kNumber || lines->value.number() < 0) {
-    return wrong("lines", "\"lines\" is how many lines are behind this one");
+    return wrong("lines", "\"lines\" must be the number of lines after this one");
   }
   lines_promised_ = static_cast<std::uint64_t>(lines->value.number());
   return {};
@@ -144,7 +144,7 @@ Result<void> JsonlImporter::event() {
   CHAMBER_CHECK(known_members({"kind", "event", "subject", "detail", "time_ns"}));
   const std::string name = CHAMBER_TRY(text("event", true));
   const auto kind = event_kind_from(name);
-  if (!kind) return wrong("event", "\"{}\" is no event; fault_start is one", name);
+  if (!kind) return wrong("event", "\"{}\" is not a known event, such as fault_start", name);
   const Instant at = CHAMBER_TRY(time("time_ns"));
   builder_.history().events.push_back(
       {at, *kind, CHAMBER_TRY(text("subject", false)), CHAMBER_TRY(text("detail", false))});
@@ -156,7 +156,7 @@ Result<void> JsonlImporter::invocation(std::uint32_t process) {
       known_members({"process", "kind", "op", "key", "value", "time_ns", "intended_ns", "workload", "final"}));
   const std::string name_of_function = CHAMBER_TRY(text("op", true));
   const auto function = function_from(name_of_function);
-  if (!function) return wrong("op", "\"{}\" is no operation; it is {}", name_of_function, kFunctionsText);
+  if (!function) return wrong("op", "\"{}\" is not a known operation; use {}", name_of_function, kFunctionsText);
   const Instant start = CHAMBER_TRY(time("time_ns"));
   Operation& operation = *CHAMBER_TRY(builder_.begin(process, *function, object_.offset()));
   operation.start = start;
@@ -186,7 +186,7 @@ Result<void> JsonlImporter::completion(std::uint32_t process, Outcome outcome) {
       return wrong("time_ns", "it ends before it began in line {}", builder_.line(begun.offset));
     }
   } else if (outcome != Outcome::kUnknown) {
-    return wrong("time_ns", "\"time_ns\" is missing; only an unknown outcome may never come");
+    return wrong("time_ns", "\"time_ns\" is missing; only an unknown outcome may omit it");
   }
   operation.node = builder_.name(CHAMBER_TRY(text("node", false)));
   operation.error = builder_.name(CHAMBER_TRY(text("error", false)));
@@ -209,7 +209,7 @@ Result<void> JsonlImporter::completion(std::uint32_t process, Outcome outcome) {
 Result<Instant> JsonlImporter::time(std::string_view name) {
   const auto member = find(name);
   const auto number = member ? forms::number_or_digits(member->value) : std::nullopt;
-  if (!number) return wrong(name, "\"{}\" is a whole number of nanoseconds", name);
+  if (!number) return wrong(name, "\"{}\" must be a whole number of nanoseconds", name);
   // Nanoseconds since 1970 are more than a history holds: they count from the first one.
   std::int64_t at = *number;
   if (!clock_start_) clock_start_ = format::time_fits(at) ? 0 : at;
@@ -223,7 +223,7 @@ Result<std::string> JsonlImporter::text(std::string_view name, bool needed) cons
   const auto member = find(name);
   if (!member && !needed) return std::string();
   if (!member) return wrong("", "\"{}\" is missing", name);
-  if (member->value.kind() != Kind::kText) return wrong(name, "\"{}\" is a text", name);
+  if (member->value.kind() != Kind::kText) return wrong(name, "\"{}\" must be a string", name);
   return member->value.text();
 }
 
@@ -231,7 +231,7 @@ Result<bool> JsonlImporter::flag(std::string_view name, bool otherwise) const {
   const auto member = find(name);
   if (!member) return otherwise;
   const std::string_view written = member->value.written();
-  if (written != "true" && written != "false") return wrong(name, "\"{}\" is true or false", name);
+  if (written != "true" && written != "false") return wrong(name, "\"{}\" must be true or false", name);
   return written == "true";
 }
 
@@ -255,7 +255,7 @@ Result<void> JsonlImporter::operation_value(Operation& operation, const Value& v
 Result<Imported> JsonlImporter::finish() {
   const std::uint64_t promised = lines_promised_.value_or(lines_read_);
   if (lines_read_ > promised) {
-    return fail(ErrorKind::kInput, "{}: the header promises {} lines, there are {}", file_, promised, lines_read_);
+    return fail(ErrorKind::kInput, "{}: the header declares {} lines, but there are {}", file_, promised, lines_read_);
   }
   Imported imported = CHAMBER_TRY(builder_.finish());
   History& history = imported.history;

@@ -158,7 +158,7 @@ TEST(JsonLines, WhatNobodyCanKnowIsTold) {
 {"process":2,"kind":"invoke","op":"write","time_ns":30}
 {"process":2,"kind":"unknown","time_ns":40}
 )";
-  EXPECT_THAT(import_lines(late).error().message(), StartsWith("h.jsonl:3:1: nobody can tell the value of this write"));
+  EXPECT_THAT(import_lines(late).error().message(), StartsWith("h.jsonl:3:1: the value of this write is missing"));
 }
 
 TEST(JsonLines, AFailedWriteThatWasReadIsSuspicious) {
@@ -170,8 +170,8 @@ TEST(JsonLines, AFailedWriteThatWasReadIsSuspicious) {
   const std::vector<std::string> suspicions = import_jsonl_text(text, "h.jsonl")->suspicions;
   ASSERT_EQ(suspicions.size(), 2);
   EXPECT_EQ(suspicions[0],
-            "h.jsonl:1:1: write(x, 638) is noted as failed (timeout), and its value was seen at h.jsonl:3:1");
-  EXPECT_THAT(suspicions[1], HasSubstr("after a time-out or a lost connection the outcome is unknown"));
+            "h.jsonl:1:1: write(x, 638) is recorded as failed (timeout), but its value was seen at h.jsonl:3:1");
+  EXPECT_THAT(suspicions[1], HasSubstr("after a timeout or a lost connection its outcome is unknown"));
   // Somebody else wrote it, too: nothing is strange.
   const std::string other = R"({"process":2,"kind":"invoke","op":"write","key":"x","value":638,"time_ns":1}
 )";
@@ -182,32 +182,34 @@ TEST(JsonLines, EveryMistakeIsToldWithItsPlace) {
   const std::string begin = R"({"process":1,"kind":"invoke","op":"write","value":7,"time_ns":10})"
                             "\n";
   const std::vector<std::pair<std::string, std::string>> mistakes = {
-      {"{\"process\":1,}", "h.jsonl:1:14: this is no JSON: nothing stands behind the ','"},
-      {"7", "h.jsonl:1:1: this is no JSON object; each line is one"},
-      {R"({"kind":"ok","process":1e400})", "h.jsonl:1:14: \"process\" is a number"},
+      {"{\"process\":1,}", "h.jsonl:1:14: invalid JSON: nothing follows the ','"},
+      {"7", "h.jsonl:1:1: not a JSON object; write one object per line"},
+      {R"({"kind":"ok","process":1e400})", "h.jsonl:1:14: \"process\" must be a number"},
       {R"({"process":1})", "h.jsonl:1:1: \"kind\" is missing"},
-      {R"({"kind":"ok"})", "h.jsonl:1:1: \"process\" is a number"},
-      {R"({"process":-1,"kind":"ok"})", "h.jsonl:1:2: \"process\" is a number"},
-      {R"({"process":1,"kind":"info"})", "h.jsonl:1:14: \"info\" is no kind; it is invoke, ok, fail"},
-      {R"({"process":1,"kind":"invoke","op":"put","time_ns":1})", "h.jsonl:1:30: \"put\" is no operation; it is read"},
-      {R"({"process":1,"kind":"invoke","op":"read"})", "h.jsonl:1:1: \"time_ns\" is a whole number"},
-      {R"({"process":1,"kind":"invoke","op":"read","time_ns":1.5})", "h.jsonl:1:42: \"time_ns\" is a whole number"},
+      {R"({"kind":"ok"})", "h.jsonl:1:1: \"process\" must be a number"},
+      {R"({"process":-1,"kind":"ok"})", "h.jsonl:1:2: \"process\" must be a number"},
+      {R"({"process":1,"kind":"info"})", "h.jsonl:1:14: \"info\" is not a valid kind; use invoke, ok, fail"},
+      {R"({"process":1,"kind":"invoke","op":"put","time_ns":1})",
+       "h.jsonl:1:30: \"put\" is not a known operation; use read"},
+      {R"({"process":1,"kind":"invoke","op":"read"})", "h.jsonl:1:1: \"time_ns\" must be a whole number"},
+      {R"({"process":1,"kind":"invoke","op":"read","time_ns":1.5})",
+       "h.jsonl:1:42: \"time_ns\" must be a whole number"},
       {R"({"process":1,"kind":"invoke","op":"read","time_ns":18446744073709551615})",
-       "is a whole number of nanoseconds"},
+       "must be a whole number of nanoseconds"},
       {begin + R"({"process":1,"kind":"ok","time_ns":1760000000000000000})",
        "h.jsonl:2:26: \"time_ns\" is more than 36 years from the first time in this file"},
       {R"({"process":1,"kind":"invoke","op":"read","time_ns":1,"key":9223372036854775808})",
-       "a key is a number from 0 to 2^63 - 1, or a text"},
-      {R"({"process":1,"kind":"invoke","op":"read","time_ns":1,"kez":1})", "h.jsonl:1:54: \"kez\" does not belong"},
+       "a key must be a number from 0 to 2^63 - 1, or a string"},
+      {R"({"process":1,"kind":"invoke","op":"read","time_ns":1,"kez":1})", "h.jsonl:1:54: unknown key \"kez\""},
       {R"({"process":1,"kind":"invoke","op":"cas","time_ns":1,"value":1})", "the value of a cas is [expected, new]"},
-      {R"({"process":1,"kind":"invoke","op":"write","time_ns":1,"value":{}})", "a value is a whole number"},
+      {R"({"process":1,"kind":"invoke","op":"write","time_ns":1,"value":{}})", "a value must be a 64-bit integer"},
       {R"({"process":1,"kind":"ok","time_ns":1})", "ends an operation that it did not begin"},
       {begin + begin, "h.jsonl:2:1: process 1 begins an operation before that of line 1 has ended"},
       {begin + R"({"process":1,"kind":"ok","time_ns":9})", "h.jsonl:2:26: it ends before it began in line 1"},
       {begin + R"({"process":1,"kind":"ok","op":"read","time_ns":20})",
        "h.jsonl:2:26: process 1 began a write in line 1"},
-      {begin + R"({"process":1,"kind":"ok","time_ns":null})", "only an unknown outcome may never come"},
-      {begin + R"({"chamber":1})", "h.jsonl:2:2: a header stands in the first line only"},
+      {begin + R"({"process":1,"kind":"ok","time_ns":null})", "only an unknown outcome may omit it"},
+      {begin + R"({"chamber":1})", "h.jsonl:2:2: the header must be the first line"},
       {R"({"process":1,"kind":"invoke","op":"txn","time_ns":1,"value":[["x",1,2]]})",
        "h.jsonl:1:62: a transaction is a list of"},
   };

@@ -100,15 +100,15 @@ std::vector<std::string> suspicions_of(const History& history,
       if (++count > kMostLines) return;
       const Operation& write = operations[found->second.operation];
       const std::string error = write.error == 0 ? "" : fmt::format(" ({})", history.name(write.error));
-      lines.push_back(fmt::format("{}: {} is noted as failed{}, and its value was seen at {}",
+      lines.push_back(fmt::format("{}: {} is recorded as failed{}, but its value was seen at {}",
                                   place_of(found->second.operation), history.call(write), error, place_of(i)));
     });
   }
   if (count > kMostLines) lines.push_back(fmt::format("… {} such values in all", count));
   if (count > 0) {
     lines.emplace_back(
-        "only what was certainly not done has failed: after a time-out or a lost connection the outcome is unknown "
-        "(in EDN :info)");
+        "record an operation as failed only if it was certainly not applied; after a timeout or a lost connection its "
+        "outcome is unknown (in EDN :info)");
   }
   return lines;
 }

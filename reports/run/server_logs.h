@@ -1,0 +1,37 @@
+// An excerpt of the server logs in a run directory, for the report of a failed run.
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "reports/run/run_record.h"
+
+namespace chamber {
+
+inline constexpr std::size_t kMostLogLines = 120;
+inline constexpr std::size_t kMostLogLineBytes = 400;
+
+struct ServerLogs {
+  struct Line {
+    double at_s = 0;     // on the run's clock
+    std::string source;  // "vault-0.vault"
+    std::string text;
+    bool is_warning = false;  // or an error
+    std::size_t count = 1;    // with the later lines that differ from it only in numbers
+  };
+  std::vector<Line> lines;         // by time
+  std::size_t omitted = 0;         // lines of the period that exceed kMostLogLines
+  std::vector<std::string> notes;  // why logs are missing; one sentence each
+};
+
+// The lines of `folder`/logs with a timestamp from `from_s` to `until_s` after `origin_wall` (RFC 3339). If there are
+// too many, every file gets the same share, and warnings and errors come first.
+//
+// The run's secrets are unknown here. A file is therefore quoted only if the run searched it for them and found none.
+// Missing or unreadable logs are a note, not an error.
+[[nodiscard]] ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord& record,
+                                          const std::string& origin_wall, double from_s, double until_s);
+
+}  // namespace chamber
