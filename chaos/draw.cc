@@ -192,7 +192,7 @@ Result<ChaosProfile> chaos_profile_from(std::string_view name) {
   for (const ChaosProfile profile : {ChaosProfile::kCalm, ChaosProfile::kRough}) {
     if (name == to_string(profile)) return profile;
   }
-  return fail(ErrorKind::kInput, "there is no profile '{}'; right would be calm or rough", name);
+  return fail(ErrorKind::kInput, "there is no profile '{}'; use calm or rough", name);
 }
 
 Result<ChaosSchedule> draw_schedule(const ChaosRequest& request, const std::vector<FaultKind>& kinds) {
@@ -202,7 +202,7 @@ Result<ChaosSchedule> draw_schedule(const ChaosRequest& request, const std::vect
   }
   Drawer drawer(request, kinds);
   if (!drawer.can_draw()) {
-    return fail(ErrorKind::kInput, "no component of the stack tolerates a hurt node; take a stack with more nodes");
+    return fail(ErrorKind::kInput, "no component of the stack tolerates a failed node; use a stack with more nodes");
   }
   return drawer.draw();
 }

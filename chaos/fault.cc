@@ -16,26 +16,24 @@ namespace {
 
 std::vector<FaultKind> kinds_of_processes() {
   using std::chrono::seconds;
-  return {
-      {.name = "kill",
-       .about = "Every process of the node dies at once (SIGKILL); started again at the end.",
-       .drawing = Drawing{seconds(3), seconds(12), seconds(20), 2, 3}},
-      {.name = "crash",
-       .about = "One program of the node dies at once (SIGKILL); what supervises it lives and starts it again."},
-      {.name = "pause",
-       .about = "Every process of the node, or one program, stands still (SIGSTOP) and goes on at the end (SIGCONT).",
-       .drawing = Drawing{seconds(3), seconds(12), seconds(15), 0, 2}},
-      {.name = "restart",
-       .about = "Every process of the node is asked to end (SIGTERM), waited for, and started again.",
-       .drawing = Drawing{seconds(0), seconds(0), seconds(30), 2, 1}},
-      {.name = "lose_power",
-       .about = "The node's host loses its power: every process and packet of it is gone, and what was not synced.",
-       .drawing = Drawing{.shortest = seconds(3),
-                          .longest = seconds(12),
-                          .aftermath = seconds(30),
-                          .rough = 2,
-                          .parameters = {{"keeps", "%", 0, 60}},
-                          .takes_disk = true}}};
+  return {{.name = "kill",
+           .about = "Every process of the node dies at once (SIGKILL); started again at the end.",
+           .drawing = Drawing{seconds(3), seconds(12), seconds(20), 2, 3}},
+          {.name = "crash", .about = "One program of the node is killed (SIGKILL), and its supervisor restarts it."},
+          {.name = "pause",
+           .about = "Every process of the node, or one program, is frozen (SIGSTOP) and resumed at the end (SIGCONT).",
+           .drawing = Drawing{seconds(3), seconds(12), seconds(15), 0, 2}},
+          {.name = "restart",
+           .about = "Every process of the node is asked to end (SIGTERM), waited for, and started again.",
+           .drawing = Drawing{seconds(0), seconds(0), seconds(30), 2, 1}},
+          {.name = "lose_power",
+           .about = "The node's host loses its power: every process and packet of it is gone, and what was not synced.",
+           .drawing = Drawing{.shortest = seconds(3),
+                              .longest = seconds(12),
+                              .aftermath = seconds(30),
+                              .rough = 2,
+                              .parameters = {{"keeps", "%", 0, 60}},
+                              .takes_disk = true}}};
 }
 
 std::vector<FaultKind> kinds_of_disks() {
@@ -85,7 +83,7 @@ std::vector<FaultKind> kinds_of_surroundings() {
       // By less than the half minute before now from which a new Vault leader's certificate is good: what a leader
       // whose clock is further ahead does stands in what-servers-do.md.
       {.name = kSkewClock,
-       .about = "The node's processes are told another time, at once or more and more.",
+       .about = "The node's processes see a wrong time, at once or increasingly.",
        .drawing = Drawing{.shortest = seconds(5),
                           .longest = seconds(15),
                           .aftermath = seconds(10),
@@ -130,7 +128,7 @@ std::vector<FaultKind> kinds_of_pods() {
        .about = "The Kubernetes node that the target is on is cordoned and all its pods of the cell are evicted; those "
                 "that went come back at the end."},
       {.name = "pause_node",
-       .about = "Every process of the Kubernetes node that the target is on stands still, and goes on at the end."},
+       .about = "Every process of the target's Kubernetes node is frozen, and resumed at the end."},
       {.name = "stop_node",
        .about = "Every process of the Kubernetes node that the target is on dies at once; started again at the end."},
       {.name = "partition_node",

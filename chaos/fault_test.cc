@@ -12,7 +12,7 @@ using testing::HasSubstr;
 
 TEST_F(FaultTest, AProgramCrashesUnderItsSupervisor) {
   const auto alone = make_of_program("crash", "vault")->apply();
-  EXPECT_THAT(alone.error().message(), HasSubstr("nobody would start it again"));
+  EXPECT_THAT(alone.error().message(), HasSubstr("nothing would restart it"));
   substrate_.supervise("vault-0");
   const std::vector<std::string> before = substrate_.processes().processes_in("vault-0");
   const auto crash = make_of_program("crash", "vault");

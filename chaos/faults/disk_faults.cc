@@ -36,7 +36,7 @@ class DiskFault final : public Fault {
     std::string proof;
     for (const std::string& node : request_.targets) {
       if (request_.disk.leaves) CHAMBER_CHECK(write_until_full(node));
-      const Wait wait{.what = fmt::format("the disk of {} to hurt somebody", node),
+      const Wait wait{.what = fmt::format("the disk fault on {} to affect a call", node),
                       .deadline = Deadline::in(std::min<Duration>(kProof, request_.time_to_live)),
                       .stop = stop,
                       .pause_longest = milliseconds(50)};
@@ -123,7 +123,7 @@ bool is_disk_fault(std::string_view kind) {
 
 Result<std::unique_ptr<Fault>> make_disk_fault(const FaultRequest& request, Substrate& substrate) {
   if (substrate.disks() == nullptr) {
-    return fail(ErrorKind::kHarness, "the disks of the substrate {} can't be hurt", substrate.name());
+    return fail(ErrorKind::kHarness, "substrate {} cannot inject disk faults", substrate.name());
   }
   return std::make_unique<DiskFault>(request, substrate);
 }

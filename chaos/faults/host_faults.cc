@@ -43,18 +43,18 @@ class HostFault : public Fault {
         return fail(ErrorKind::kSystem, "the Kubernetes node {} did not answer before either", host.name);
       }
       HostReading reading;
-      CHAMBER_CHECK(eventually({.what = fmt::format("the Kubernetes node {} to be hurt", host.name),
+      CHAMBER_CHECK(eventually({.what = fmt::format("the fault to take effect on the Kubernetes node {}", host.name),
                                 .deadline = Deadline::in(kBites),
                                 .stop = stop},
                                [&]() -> Result<void> {
                                  reading = CHAMBER_TRY(hosts_.look(host.name));
                                  if (is_hurt(reading)) return {};
-                                 return fail(ErrorKind::kUnavailable, "{} processes, given a processor {} times, {}",
+                                 return fail(ErrorKind::kUnavailable, "{} processes, scheduled {} times, {}",
                                              reading.processes, reading.turns, words(reading.answers));
                                }));
       proof += fmt::format(
-          "{}the Kubernetes node {} with {}: {} processes before, {} now, given a processor {} times in "
-          "{:.1f} s ({} before); it {}",
+          "{}the Kubernetes node {} with {}: {} processes before, {} now, scheduled {} times in {:.1f} s ({} before); "
+          "it {}",
           proof.empty() ? "" : "; ", host.name, fmt::join(host.nodes, ", "), host.before.processes, reading.processes,
           reading.turns, seconds(reading.over), host.before.turns, words(reading.answers));
     }

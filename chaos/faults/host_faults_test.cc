@@ -15,7 +15,7 @@ TEST_F(HostFaultTest, AKubernetesNodeStandsStillAndGoesOn) {
   ASSERT_TRUE(fault->apply());
   const auto proof = fault->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
-  EXPECT_THAT(*proof, HasSubstr("host with vault-0, vault-1: 40 processes before, 40 now, given a processor 0 times"));
+  EXPECT_THAT(*proof, HasSubstr("host with vault-0, vault-1: 40 processes before, 40 now, scheduled 0 times"));
   ASSERT_TRUE(fault->undo());
   EXPECT_TRUE(substrate_.fake_pods().host.answers);
   EXPECT_TRUE(fault->restarted().empty()) << "they are the same processes";

@@ -39,7 +39,7 @@ class HostLinkFault final : public Fault {
   }
 
   Result<std::string> prove(const std::stop_token& stop) override {
-    if (ids_.empty()) return fail(ErrorKind::kSystem, "no link was hurt");
+    if (ids_.empty()) return fail(ErrorKind::kSystem, "no link was affected");
     std::uint64_t lost = 0;
     std::vector<std::string> links;
     for (const Way& way : ways_) {

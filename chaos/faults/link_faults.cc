@@ -269,7 +269,7 @@ Result<std::unique_ptr<Fault>> make_link_fault(const FaultRequest& request, Subs
 
 Result<void> check_direction(const std::string& direction) {
   if (direction == "both" || direction == "in" || direction == "out") return {};
-  return fail(ErrorKind::kInput, "direction '{}'; right would be both, in or out", direction);
+  return fail(ErrorKind::kInput, "there is no direction '{}'; use both, in or out", direction);
 }
 
 std::string in_direction(const std::string& direction) {

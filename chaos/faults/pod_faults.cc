@@ -216,7 +216,7 @@ class Drain final : public Cordon {
 
 Result<std::unique_ptr<Fault>> make_pod_fault(const FaultRequest& request, Substrate& substrate) {
   if (substrate.pods() == nullptr || substrate.hosts() == nullptr) {
-    return fail(ErrorKind::kHarness, "substrate {} can't do '{}': its nodes are no pods", substrate.name(),
+    return fail(ErrorKind::kHarness, "substrate {} can't do '{}': its nodes are not pods", substrate.name(),
                 request.kind);
   }
   std::unique_ptr<Fault> fault = CHAMBER_TRY(make_host_link_fault(request, substrate));

@@ -118,7 +118,7 @@ class Crash final : public ProcessFault {
       died_.push_back(running_program(all, request().program));
       if (died_.back().empty()) return fail(ErrorKind::kSystem, "nothing on {} runs {}", node, request().program);
       if (died_.back().size() == all.size()) {
-        return fail(ErrorKind::kSystem, "{} runs nothing but {}, so nobody would start it again: use kill", node,
+        return fail(ErrorKind::kSystem, "{} runs only {}, so nothing would restart it; use kill", node,
                     request().program);
       }
       CHAMBER_CHECK(substrate().processes().signal_program(node, request().program, SIGKILL));
@@ -167,7 +167,7 @@ class Pause final : public ProcessFault {
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
     for (const std::string& node : request().targets) {
-      CHAMBER_CHECK(eventually({.what = "every process of " + node + " to stand still",
+      CHAMBER_CHECK(eventually({.what = "every process of " + node + " to be frozen",
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
@@ -175,7 +175,7 @@ class Pause final : public ProcessFault {
                                  const auto all =
                                      running_program(substrate().processes().processes_in(node), request().program);
                                  if (!all.empty() && standing.size() == all.size()) return {};
-                                 return fail(ErrorKind::kSystem, "{} of {} stand still", standing.size(), all.size());
+                                 return fail(ErrorKind::kSystem, "{} of {} are frozen", standing.size(), all.size());
                                }));
       proof += fmt::format("{}{}: {} stopped", proof.empty() ? "" : "; ", node,
                            fmt::join(substrate().processes().stopped_in(node), ", "));

@@ -72,8 +72,8 @@ Result<void> still_running(const Substrate& substrate, std::string_view node, st
   const ProcessState state = substrate.processes().state(node, process);
   if (state.running) return {};
   if (!state.started) return fail(ErrorKind::kHarness, "{} of {} was never started", process, node);
-  return fail(ErrorKind::kHarness, "{} of {} ended by itself ({}); its last lines:\n{}", process, node, state.ended_how,
-              substrate.log_tail(node, process, 15));
+  return fail(ErrorKind::kHarness, "{} of {} exited unexpectedly ({}); its last lines:\n{}", process, node,
+              state.ended_how, substrate.log_tail(node, process, 15));
 }
 
 }  // namespace chamber

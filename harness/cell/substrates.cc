@@ -15,16 +15,17 @@ Capabilities SubstrateLimits::capabilities() const {
 const std::vector<SubstrateLimits>& substrates() {
   using enum Capability;
   static const std::vector<SubstrateLimits> all{
-      {kLocal, {{kPods, "nodes are no pods there; --on kind they are"}}},
+      {kLocal, {{kPods, "nodes are not pods there; use --on kind"}}},
       {kKind,
-       {{kDnsFaults, "pods are known by the cluster's DNS, which they share with Kubernetes itself"},
-        {kMemoryLimits, "how much memory a pod has is for its manifest to say"},
-        {kClockSkew, "the harness writes into no process of a Kubernetes node"},
-        {kUpgrades, "the image of its pods has one version of each server"},
-        {kPowerLoss, "a pod's volume is a folder of the Kubernetes node, which keeps all that was written"},
-        {kDiskFaults, "a pod's volume is a folder of the Kubernetes node, whose disk the whole cluster shares"},
-        {kClientLinks, "the load shares its address with the Kubernetes node, whose own packets would be hurt too"},
-        {kBackups, "the image of a PostgreSQL pod has no pgBackRest, and the pod may not talk to the object store"}}}};
+       {{kDnsFaults, "pods use the cluster's DNS, which they share with Kubernetes itself"},
+        {kMemoryLimits, "a pod's memory limit is set by its manifest"},
+        {kClockSkew, "chamber does not modify the processes of a Kubernetes node"},
+        {kUpgrades, "the pods' image has only one version of each server"},
+        {kPowerLoss, "a pod's volume is a directory of the Kubernetes node, which keeps unsynced writes"},
+        {kDiskFaults, "a pod's volume is a directory of the Kubernetes node, whose disk the whole cluster shares"},
+        {kClientLinks, "the load shares its address with the Kubernetes node, whose own packets would be affected too"},
+        {kBackups,
+         "the image of a PostgreSQL pod has no pgBackRest, and the pod may not connect to the object store"}}}};
   return all;
 }
 

@@ -100,8 +100,7 @@ Result<std::string> schema_of(const std::string& name, const language::Vocabular
   if (name == "gate-result") return gate_result_schema();
   return fail(
       ErrorKind::kInput,
-      "there is no schema '{}'; right would be scenario, part, matrix, environments, gate, result, matrix-result "
-      "or gate-result",
+      "there is no schema '{}'; use scenario, part, matrix, environments, gate, result, matrix-result or gate-result",
       name);
 }
 

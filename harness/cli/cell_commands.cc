@@ -96,7 +96,8 @@ Result<void> down(const fs::path& cell) {
   // Its process 1 lets the lock go when it has ended; then what it noted is removed.
   auto gone = eventually({"the cell to end", deadline}, [&]() -> Result<void> {
     for (const RunEntry& entry : CHAMBER_TRY(list_runs(cell.parent_path()))) {
-      if (entry.path == cell && entry.state == RunState::kLive) return fail(ErrorKind::kUnavailable, "it still lives");
+      if (entry.path == cell && entry.state == RunState::kLive)
+        return fail(ErrorKind::kUnavailable, "it is still running");
     }
     return {};
   });

@@ -47,7 +47,7 @@ Result<JudgeOptions> with_model(JudgeOptions options, const History& history) {
     return fail(ErrorKind::kInput, "{}{}", guess.error().message(), models);
   }
   options.model = *guess;
-  std::fputs(fmt::format("judged as {}; --model names another\n", options.model).c_str(), stderr);
+  std::fputs(fmt::format("checked as {}; --model selects another model\n", options.model).c_str(), stderr);
   return options;
 }
 
@@ -113,7 +113,7 @@ Result<int> export_as(const ExportCommandOptions& options) {
   } else if (options.format == "edn") {
     CHAMBER_CHECK(export_edn(history, options.workload, out));
   } else {
-    return fail(ErrorKind::kInput, "there is no format '{}'; right would be jsonl, edn or binary", options.format);
+    return fail(ErrorKind::kInput, "there is no format '{}'; use jsonl, edn or binary", options.format);
   }
   return 0;
 }

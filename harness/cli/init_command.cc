@@ -66,7 +66,7 @@ Result<fs::path> folder_to_begin() {
 
 Result<void> init(const InitOptions& options) {
   if (!options.ci.empty() && options.ci != "github" && options.ci != "gitlab") {
-    return fail(ErrorKind::kInput, "--ci is '{}'; right would be github or gitlab", options.ci);
+    return fail(ErrorKind::kInput, "--ci is '{}'; use github or gitlab", options.ci);
   }
   const fs::path ready = home_folder() / "ci/init";
   const fs::path folder = CHAMBER_TRY(folder_to_begin());

@@ -149,7 +149,7 @@ TEST_F(Repository, GetsAJobOfItsOwn) {
   EXPECT_THAT(init("gitlab").out, HasSubstr(".gitlab-ci.yml:\n\ninclude: []\n"));
   const Ended wrong = init("jenkins");
   EXPECT_EQ(wrong.code, 2);
-  EXPECT_THAT(wrong.err, HasSubstr("right would be github or gitlab"));
+  EXPECT_THAT(wrong.err, HasSubstr("use github or gitlab"));
 }
 
 TEST_F(Repository, IsListedWithWhereEachComesFrom) {
@@ -204,7 +204,7 @@ TEST_F(Repository, SaysWhatIsWrongWithItsPlace) {
   write(".chamber/scenarios/ours/x.yml", "about: X.\n");
   const Ended twice = describe("ours/x");
   EXPECT_EQ(twice.code, 2);
-  EXPECT_THAT(twice.err, HasSubstr("ours/x.yml have one name"));
+  EXPECT_THAT(twice.err, HasSubstr("ours/x.yml have the same name"));
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ struct Term {
 
 constexpr std::array kExitCodes{
     Term{"0", "Pass."},
-    Term{"1", "Fail: a promise was broken."},
+    Term{"1", "Fail: a guarantee was violated."},
     Term{"2", "Wrong usage or input."},
     Term{"3", "The harness or its machine failed."},
     Term{"4", "Inconclusive, which is never a pass."},
@@ -29,9 +29,10 @@ constexpr std::array kVariables{
     Term{"CHAMBER_RUNS", "Where runs and cells are kept; otherwise $XDG_STATE_HOME/chamber/runs."},
     Term{"CHAMBER_CACHE", "Where servers are kept; otherwise $XDG_CACHE_HOME/chamber."},
     Term{"CHAMBER_PROJECT",
-         "A team's own scenarios, matrices and servers; otherwise the nearest folder .chamber from the current one "
-         "upwards."},
-    Term{"CHAMBER_HOME", "What came with the program of these; otherwise it is found beside the program."},
+         "The directory with your own scenarios, matrices and servers. The default is the nearest .chamber from the "
+         "current directory upwards."},
+    Term{"CHAMBER_HOME",
+         "The directory with the built-in scenarios and other data. By default it is found beside the program."},
     Term{"CHAMBER_VAULT, …", "The path of a server, like --server vault=PATH."},
     Term{"CI", "Plain lines in place of a progress display."},
 };

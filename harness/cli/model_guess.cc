@@ -56,10 +56,10 @@ Observed look_at(const History& history, std::string_view workload) {
 
 Result<std::string> guess_model(const History& history, std::string_view workload) {
   const auto unsure = [](std::string_view why) {
-    return fail(ErrorKind::kInput, "say by which --model it is to be judged: {}", why);
+    return fail(ErrorKind::kInput, "choose a model with --model: {}", why);
   };
   const Observed seen = look_at(history, workload);
-  if (seen.functions.empty()) return unsure("there is no operation in it that would tell");
+  if (seen.functions.empty()) return unsure("no operation in the history shows which one fits");
   if (seen.workloads.size() > 1) {
     return unsure(
         fmt::format("it has several workloads; choose one by --workload, too: {}", fmt::join(seen.workloads, ", ")));
@@ -71,11 +71,12 @@ Result<std::string> guess_model(const History& history, std::string_view workloa
   if (registers) return "register";
   if (seen.only({Function::kRead, Function::kWrite, Function::kAppend}) && !seen.lists) return "kv";
   if (seen.only({Function::kRead, Function::kAdd, Function::kRemove})) {
-    if (seen.values) return unsure("what adds to one number is a counter, and there is no model of that");
+    if (seen.values)
+      return unsure("the history adds to one number, which is a counter, and there is no model for counters");
     return seen.has(Function::kRemove) ? "set" : "set-full";
   }
   if (seen.only({Function::kEnqueue, Function::kDequeue})) {
-    return unsure("queue, if what comes first is promised to go first; there is none of a queue without an order");
+    return unsure("queue, if the order is first in, first out; there is no model for an unordered queue");
   }
   std::vector<std::string_view> names;
   for (const Function function : seen.functions) names.push_back(to_string(function));

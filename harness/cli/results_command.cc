@@ -28,7 +28,7 @@ Result<std::size_t> add(Store& store, const fs::path& path, const std::string& r
   std::ifstream text(file);
   if (!text) return fail(ErrorKind::kInput, "{} can't be read", file.string());
   const auto result = nlohmann::json::parse(text, nullptr, false);
-  if (result.is_discarded()) return fail(ErrorKind::kInput, "{} is no JSON", file.string());
+  if (result.is_discarded()) return fail(ErrorKind::kInput, "{} is not JSON", file.string());
   return store.add(CHAMBER_TRY(results::runs_of(result, fs::absolute(file).string(), release)));
 }
 
@@ -67,8 +67,8 @@ Result<int> results_of(const ResultsOptions& options, const std::string& questio
   const std::string place = results_place(options.common);
   if (place.empty()) {
     return fail(ErrorKind::kInput,
-                "nobody says where results are kept; right would be --results FOLDER or --results postgresql://…, "
-                "CHAMBER_RESULTS, or a folder .chamber/results");
+                "no results store is configured; use --results DIR or --results postgresql://…, set CHAMBER_RESULTS, "
+                "or create .chamber/results");
   }
   Store store = CHAMBER_TRY(Store::open(place));
   if (question == "add") return add_all(store, options);

@@ -115,7 +115,7 @@ class MountedDisk final : public Disk {
   Result<std::vector<FolderEntry>> names_in(InodeId folder) {
     const std::lock_guard lock(shared_.mutex);
     auto names = shared_.volume.list(folder);
-    if (!names) return fail_errno(names.error(), "listing a folder");
+    if (!names) return fail_errno(names.error(), "listing a directory");
     names->erase(names->begin(), names->begin() + 2);  // itself and its parent
     return *std::move(names);
   }

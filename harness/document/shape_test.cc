@@ -22,7 +22,7 @@ struct Item {
 
 Object<Item> item_object() {
   return Object<Item>("an item", "One item.")
-      .required("name", &Item::name, label("a name"), "What it is called.")
+      .required("name", &Item::name, label("a name"), "The name.")
       .required("rate", &Item::rate, rate({0.001, 1000}), "How often.")
       .optional("clients", &Item::clients, whole({1, 100}), "How many.")
       .optional("wait", &Item::wait, duration({milliseconds(1), hours(1)}), "How long.")
@@ -59,7 +59,7 @@ TEST(Object, ReadsAndKeepsPlaces) {
 
 TEST(Object, TellsAllMistakesInOneGo) {
   EXPECT_EQ(complaint(item_object().shape(), "{nam: x, rate: 5, clients: 1000, wait: 2h, colour: gren, size: 1}"),
-            "a:1:1: an item needs the key \"name\": What it is called.\n"
+            "a:1:1: an item needs the key \"name\": The name.\n"
             "a:1:2: unknown key \"nam\" in an item; did you mean \"name\"?\n"
             "a:1:16: \"5\" is not a rate; write a whole number per s, min or h, such as 200/s or 12/min\n"
             "a:1:28: 1000 is too large; the maximum is 100\n"

@@ -146,7 +146,7 @@ Result<CertificateAuthority> CertificateAuthority::create(const AuthorityOptions
                     add_extension(certificate, certificate, NID_key_usage, "critical,keyCertSign,cRLSign") &&
                     add_extension(certificate, certificate, NID_subject_key_identifier, "hash") &&
                     X509_sign(certificate, state->key.get(), EVP_sha256()) > 0;
-  if (!made) return openssl::failure("making a certificate authority");
+  if (!made) return openssl::failure("creating a CA");
   state->pair = CHAMBER_TRY(to_pem(certificate, state->key.get(), options.common_name));
   return CertificateAuthority(std::move(state));
 }
@@ -156,9 +156,10 @@ Result<CertificateAuthority> CertificateAuthority::load(const KeyPair& pair) {
   state->certificate = CHAMBER_TRY(openssl::certificate_from_pem(pair.certificate_pem));
   state->key = CHAMBER_TRY(openssl::key_from_pem(pair.key_pem));
   if (X509_check_private_key(state->certificate.get(), state->key.get()) != 1) {
-    return fail(ErrorKind::kInput, "the authority's key is not that of its certificate: {}", openssl::error_text());
+    return fail(ErrorKind::kInput, "the CA's key does not match its certificate: {}", openssl::error_text());
   }
-  if (X509_check_ca(state->certificate.get()) != 1) return fail(ErrorKind::kInput, "the certificate is no authority's");
+  if (X509_check_ca(state->certificate.get()) != 1)
+    return fail(ErrorKind::kInput, "the certificate is not a CA certificate");
   state->pair = pair;
   secrets().add("tls.key of the authority", pair.key_pem);
   return CertificateAuthority(std::move(state));
@@ -194,7 +195,7 @@ Result<std::string> CertificateAuthority::sign_authority(const std::string& requ
   const RequestPtr request(PEM_read_bio_X509_REQ(text.get(), nullptr, nullptr, nullptr));
   EVP_PKEY* const key = request ? X509_REQ_get0_pubkey(request.get()) : nullptr;
   if (key == nullptr || X509_REQ_verify(request.get(), key) != 1) {
-    return fail(ErrorKind::kInput, "this is no request for a certificate: {}", openssl::error_text());
+    return fail(ErrorKind::kInput, "this is not a certificate request: {}", openssl::error_text());
   }
   const CertificatePtr certificate(X509_new());
   X509* const issuer = state_->certificate.get();
@@ -210,7 +211,7 @@ Result<std::string> CertificateAuthority::sign_authority(const std::string& requ
                     add_extension(fresh, issuer, NID_subject_key_identifier, "hash") &&
                     add_extension(fresh, issuer, NID_authority_key_identifier, "keyid:always") &&
                     X509_sign(fresh, state_->key.get(), EVP_sha256()) > 0 && PEM_write_bio_X509(out.get(), fresh) == 1;
-  if (!made) return openssl::failure("signing an authority");
+  if (!made) return openssl::failure("signing a CA certificate");
   return drained(out.get());
 }
 

@@ -67,7 +67,7 @@ bool is_ip(const std::string& name) {
 Result<void> trust(SSL_CTX* context, const std::string& ca_pem) {
   for (const auto& authority : CHAMBER_TRY(openssl::certificates_from_pem(ca_pem))) {
     if (X509_STORE_add_cert(SSL_CTX_get_cert_store(context), authority.get()) != 1) {
-      return openssl::failure("trusting a certificate authority");
+      return openssl::failure("trusting a CA");
     }
   }
   return {};

@@ -66,7 +66,7 @@ Result<void> mount_at(const char* source, const fs::path& target, const char* ty
 Result<void> make_folder(const fs::path& path) {
   std::error_code problem;
   fs::create_directories(path, problem);
-  if (problem) return fail(ErrorKind::kHarness, "making the folder {}: {}", path.string(), problem.message());
+  if (problem) return fail(ErrorKind::kHarness, "creating the directory {}: {}", path.string(), problem.message());
   return {};
 }
 

@@ -37,7 +37,7 @@ Result<std::vector<std::string>> remove_made(const fs::path& folder, const Ledge
   std::vector<std::string> removed;
   for (const OutsideThing& thing : ledger.outside) {
     const std::string text = fmt::format("{} {}", thing.what, thing.name);
-    if (!remove_outside) return fail(ErrorKind::kHarness, "nobody here can remove the {}", text);
+    if (!remove_outside) return fail(ErrorKind::kHarness, "this command cannot remove the {}", text);
     CHAMBER_CHECK(remove_outside(thing).context("removing the " + text));
     removed.push_back(text);
   }
@@ -58,15 +58,15 @@ Result<std::vector<std::string>> remove_made(const fs::path& folder, const Ledge
 Result<RunFolder> RunFolder::create(const fs::path& path) {
   std::error_code problem;
   if (fs::exists(path) && !fs::is_empty(path, problem)) {
-    return fail(ErrorKind::kInput, "the run folder {} exists and is not empty; name another, or remove it",
+    return fail(ErrorKind::kInput, "the run directory {} exists and is not empty; name another, or remove it",
                 path.string());
   }
   fs::create_directories(path, problem);
-  if (problem) return fail(ErrorKind::kHarness, "making the run folder {}: {}", path.string(), problem.message());
+  if (problem) return fail(ErrorKind::kHarness, "creating the run directory {}: {}", path.string(), problem.message());
   if (chmod(path.c_str(), 0700) != 0) return fail_errno(errno, "closing {} to others", path.string());
   // Absolute: the path is used from processes with other working directories.
   const fs::path absolute = fs::canonical(path, problem);
-  if (problem) return fail(ErrorKind::kHarness, "the run folder {}: {}", path.string(), problem.message());
+  if (problem) return fail(ErrorKind::kHarness, "the run directory {}: {}", path.string(), problem.message());
   Fd lock(open((absolute / kLock).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock.valid()) return fail_errno(errno, "making {}", (absolute / kLock).string());
   if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) return fail_errno(errno, "locking {}", (absolute / kLock).string());
@@ -79,7 +79,7 @@ RunFolder RunFolder::adopt(const fs::path& path, Fd lock) {
 }
 
 Result<void> RunFolder::will_make(const std::string& name) {
-  if (!stays_below(name)) return fail(ErrorKind::kHarness, "'{}' is not below the run folder", name);
+  if (!stays_below(name)) return fail(ErrorKind::kHarness, "'{}' is not below the run directory", name);
   return append(path_, {{"make", name}});
 }
 

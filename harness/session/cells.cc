@@ -28,11 +28,11 @@ Result<fs::path> find_cell(const fs::path& root, const std::string& name) {
     live.push_back(entry.path);
   }
   if (name.empty() && live.size() == 1) return live.front();
-  if (live.empty()) return fail(ErrorKind::kInput, "no cell lives; `chamber up` makes one");
+  if (live.empty()) return fail(ErrorKind::kInput, "no cell is running; `chamber up` starts one");
   std::string names;
   for (const fs::path& path : live) names += (names.empty() ? "" : ", ") + path.filename().string();
-  if (name.empty()) return fail(ErrorKind::kInput, "several cells live, name one of: {}", names);
-  return fail(ErrorKind::kInput, "no cell '{}' lives; those that do: {}", name, names);
+  if (name.empty()) return fail(ErrorKind::kInput, "several cells are running; name one of: {}", names);
+  return fail(ErrorKind::kInput, "no cell '{}' is running; these are: {}", name, names);
 }
 
 }  // namespace chamber

@@ -15,8 +15,7 @@ Result<Stack> stack_named(const std::string& name, const std::vector<std::string
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   auto request = catalogue.request(name);
   if (!request) {
-    return fail(ErrorKind::kInput,
-                "there is no stack '{}'; right would be production, minimal, or a scenario's name: {}", name,
+    return fail(ErrorKind::kInput, "there is no stack '{}'; use production, minimal, or a scenario's name: {}", name,
                 request.error().message());
   }
   request->overrides = overrides;

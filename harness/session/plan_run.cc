@@ -40,7 +40,7 @@ int conclude_broken(const language::Plan& plan, const Report& report, Progress& 
     progress.line(fmt::format("broken as stated, and noticed: {}", fmt::join(*plan.fails_when->checks, ", ")));
   } else {
     const char* const how =
-        judgement == Judgement::kFail ? "NOT noticed by" : "it can't be told whether it is noticed by";
+        judgement == Judgement::kFail ? "NOT noticed by" : "it is inconclusive whether it is noticed by";
     progress.line(fmt::format("broken as stated, and {}: {}", how, fmt::join(missed, ", ")));
   }
   return exit_code(judgement);
@@ -61,7 +61,7 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
     record.found.insert(record.found.end(), facts.begin(), facts.end());
   }
   for (const auto& fact : record.found) progress.detail(fmt::format("found: {} ({})", fact.text, fact.seen_in));
-  for (const auto& fact : record.remarks) progress.line(fmt::format("to be mended: {} ({})", fact.text, fact.seen_in));
+  for (const auto& fact : record.remarks) progress.line(fmt::format("warning: {} ({})", fact.text, fact.seen_in));
   if (const std::string why_not = why_not_on(platform, run.plan); !why_not.empty()) {
     return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *run.plan.name,
                 platform.file, why_not);

@@ -22,8 +22,8 @@ Target::Target(std::string on, const SubstrateLimits& substrate)
 Result<Target> Target::parse(const std::string& on) {
   const SubstrateLimits* const limits = find_substrate(on);
   if (limits == nullptr) {
-    return fail(ErrorKind::kInput, "there is no substrate '{}'; right would be {}, {} or a platform file (NAME.yaml)",
-                on, kLocal, kKind);
+    return fail(ErrorKind::kInput, "there is no substrate '{}'; use {}, {} or a platform file (NAME.yaml)", on, kLocal,
+                kKind);
   }
   Target target(on, *limits);
   if (names_platform(on)) target.platform_ = CHAMBER_TRY(kubernetes::read_platform(on, known_components()));

@@ -69,7 +69,7 @@ Result<std::vector<CatalogueEntry>> entries_of(const fs::path& folder) {
     CatalogueEntry& one = entries[i - 1];
     CatalogueEntry& other = entries[i];
     if (one.family != other.family || one.name != other.name) continue;
-    one.mistake = other.mistake = fmt::format("{} have one name; leave one of them", both_files(one, other));
+    one.mistake = other.mistake = fmt::format("{} have the same name; remove one of them", both_files(one, other));
   }
   return entries;
 }

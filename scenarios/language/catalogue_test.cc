@@ -114,7 +114,7 @@ TEST_F(CatalogueTest, TwoFilesOfOneNameAreToldWithTheirPlaces) {
   const auto catalogue = Catalogue::open(root_);
   ASSERT_TRUE(catalogue.ok());
   const std::string told = (root_ / "failover/leader-killed.yaml").string() + " and " +
-                           (root_ / "failover/leader-killed.yml").string() + " have one name; leave one of them";
+                           (root_ / "failover/leader-killed.yml").string() + " have the same name; remove one of them";
   EXPECT_EQ(catalogue->entries()[0].mistake, told);
   EXPECT_EQ(catalogue->entries()[1].mistake, told);
   for (const char* const name : {"leader-killed", "failover/leader-killed"}) {

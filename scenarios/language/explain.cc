@@ -86,7 +86,7 @@ std::string component_text(const ComponentSpec& component) {
 
 std::string workload_text(const WorkloadSpec& workload) {
   std::string text = heading("workload", workload.name, workload.doc);
-  if (!workload.models.empty()) text += fmt::format("  judged by: {}\n", fmt::join(workload.models, ", "));
+  if (!workload.models.empty()) text += fmt::format("  checks: {}\n", fmt::join(workload.models, ", "));
   return text + parameters_text(workload.parameters);
 }
 
@@ -187,15 +187,11 @@ Result<std::vector<Word>> words_of(const Vocabulary& vocabulary, std::string_vie
   if (kind == "targets") return words_without(vocabulary.targets);
   if (kind == "budgets") return words_without(vocabulary.budgets);
   return fail(ErrorKind::kInput,
-              "there is no list of {}; right would be scenarios, workloads, faults, checks, targets, components or "
-              "budgets",
-              kind);
+              "there is no list of {}; use scenarios, workloads, faults, checks, targets, components or budgets", kind);
 }
 
 std::string markdown_table(const std::vector<Plan>& plans, const Vocabulary& vocabulary) {
-  std::string text =
-      "| scenario | promise | fault | budget | substrates | load |\n"
-      "|---|---|---|---|---|---|\n";
+  std::string text = "| scenario | guarantee | fault | budget | substrates | load |\n|---|---|---|---|---|---|\n";
   for (const Plan& plan : plans) {
     text += fmt::format("| `{}/{}` | {} | {} | {} | {} | {} |\n", plan.family, *plan.name, cell(*plan.about),
                         cell(faults_of(plan)), cell(budgets_of(plan)), substrates_of(plan, vocabulary),

@@ -45,7 +45,7 @@ TEST(Explain, EveryWordStandsInTheListOfItsKind) {
   }
   EXPECT_EQ(listed, vocabulary.workloads.size() + vocabulary.faults.size() + vocabulary.checks.size() +
                         vocabulary.components.size() + vocabulary.targets.size() + vocabulary.budgets.size());
-  EXPECT_THAT(words_of(vocabulary, "workload").error().message(), HasSubstr("right would be scenarios, workloads"));
+  EXPECT_THAT(words_of(vocabulary, "workload").error().message(), HasSubstr("use scenarios, workloads"));
 }
 
 }  // namespace

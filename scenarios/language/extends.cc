@@ -48,7 +48,7 @@ class Extension {
     const fs::path& file = found->file;
     under_way_.push_back(asks.file);
     if (std::any_of(under_way_.begin(), under_way_.end(), [&](const fs::path& one) { return is_same(one, file); })) {
-      mistakes_.add(named->source, fmt::format("{} extends itself; leave one `extends` out", file.string()));
+      mistakes_.add(named->source, fmt::format("{} extends itself; remove one `extends`", file.string()));
     } else if (std::optional<Node> other = read(file, named->source)) {
       apply(*other, *found);
       std::erase_if(other->entries, [](const Entry& entry) {

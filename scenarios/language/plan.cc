@@ -97,7 +97,7 @@ Shape<CheckEntry> check_shape() {
 }
 
 Shape<Timeouts> saved_timeouts_shape() {
-  return Object<Timeouts>("a map of time-outs")
+  return Object<Timeouts>("a map of timeouts")
       .required("start", &Timeouts::start, any_duration(), "")
       .required("stop", &Timeouts::stop, any_duration(), "")
       .required("check", &Timeouts::check, any_duration(), "");
@@ -105,7 +105,7 @@ Shape<Timeouts> saved_timeouts_shape() {
 
 Shape<FailsWhen> saved_fails_when_shape() {
   const Shape<std::vector<std::string>> texts = document::list_of(any_text(), "a list of texts");
-  return Object<FailsWhen>("how a promise is broken")
+  return Object<FailsWhen>("a broken variant")
       .required("about", &FailsWhen::about, any_text(), "")
       .required("set", &FailsWhen::set, texts, "")
       .required("checks", &FailsWhen::checks, texts, "");

@@ -9,14 +9,14 @@ namespace fs = std::filesystem;
 Result<fs::path> own_project() {
   if (const fs::path foreign = foreign_project(); !foreign.empty()) {
     return fail(ErrorKind::kInput,
-                "{0} is another user's. It can say which programs are run, so it is not taken unasked; "
-                "CHAMBER_PROJECT={0} takes it",
+                "{0} belongs to another user and can name programs to run, so chamber ignores it; set "
+                "CHAMBER_PROJECT={0} to use it",
                 foreign.string());
   }
   fs::path project = project_folder();
   std::error_code error;
   if (project.empty() || fs::is_directory(project, error)) return project;
-  return fail(ErrorKind::kInput, "CHAMBER_PROJECT names {}, which is no folder; `chamber init` makes it",
+  return fail(ErrorKind::kInput, "CHAMBER_PROJECT names {}, which is not a directory; `chamber init` creates it",
               project.string());
 }
 

@@ -37,16 +37,18 @@ Shape<LoadEntry> load_shape(const Vocabulary& vocabulary) {
     Object<LoadEntry> object(fmt::format("a load of {}", spec.name), spec.doc, std::move(initial));
     object.required("workload", &LoadEntry::workload, document::exactly(spec.name), spec.doc)
         .optional("as", &LoadEntry::as, document::label("a load's name"),
-                  "A name for checks, where one workload is there twice.")
-        .required("rate", &LoadEntry::rate, document::rate(kRateBounds),
-                  "How many operations begin, whether or not earlier ones have ended, such as 200/s or 12/min.")
+                  "A name for checks to refer to, when one workload is used twice.")
+        .required(
+            "rate", &LoadEntry::rate, document::rate(kRateBounds),
+            "The rate at which operations start, whether or not earlier ones have ended, such as 200/s or 12/min.")
         .optional("up_to", &LoadEntry::up_to, document::rate(kRateBounds),
-                  "The rate rises to this in steps of the same length: what the check `capacity` judges.")
-        .optional("steps", &LoadEntry::steps, document::whole({2, kMostSteps}), "How many, with up_to.")
+                  "The rate rises to this value in steps of equal length, for the check `capacity`.")
+        .optional("steps", &LoadEntry::steps, document::whole({2, kMostSteps}), "The number of steps, with up_to.")
         .optional("clients", &LoadEntry::clients, document::whole({1, kMostClients}),
-                  "The most operations in flight. Left out it is rate times timeout, so that none waits for a client.")
+                  "The maximum number of operations in flight. The default is rate times timeout, so that none waits "
+                  "for a client.")
         .optional("timeout", &LoadEntry::timeout, document::duration({milliseconds(1), hours(1)}),
-                  "How long a client waits for one operation, which is then unknown.");
+                  "The client timeout for one operation. After it the outcome is unknown.");
     add_parameters(object, &LoadEntry::parameters, spec.parameters, vocabulary);
     cases.push_back({spec.name, object});
   }
@@ -62,19 +64,19 @@ Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
     Object<FaultEntry> object(fmt::format("a fault of {}", spec.name), spec.doc, std::move(initial));
     object
         .required("at", &FaultEntry::at, document::duration({Duration(0), kLongestRun}),
-                  "When it begins, counted from the start of the load.")
+                  "The start time, counted from the start of the load.")
         .required("do", &FaultEntry::kind, document::exactly(spec.name), spec.doc);
     if (spec.takes_target) {
       object.required("target", &FaultEntry::target, target_shape(vocabulary),
-                      "Whom it hurts, resolved when the fault begins.");
+                      "The nodes that the fault hits, resolved when it starts.");
     }
     if (spec.lasting == Lasting::kYes) {
       object.required("for", &FaultEntry::length, document::duration({milliseconds(1), kLongestRun}),
-                      "How long it lasts; then it is undone.");
+                      "The duration, after which the fault is removed.");
     }
     if (spec.lasting == Lasting::kAsAsked) {
       object.optional("for", &FaultEntry::length, document::duration({milliseconds(1), kLongestRun}),
-                      "When it is undone, counted from its beginning; left out: never.");
+                      "The duration, after which the fault is undone. By default it stays.");
     }
     add_parameters(object, &FaultEntry::parameters, spec.parameters, vocabulary);
     cases.push_back({spec.name, object});
@@ -140,8 +142,7 @@ void apply_overrides(Node& root, const std::vector<std::string>& assignments,
   }
   for (const std::string& assignment : assignments) {
     if (assignment.starts_with("extends=")) {
-      mistakes.add(document::Source::setting("extends"),
-                   "what a scenario extends stands in its file; set single values");
+      mistakes.add(document::Source::setting("extends"), "`extends` cannot be overridden; set single values instead");
     }
     document::apply_override(root, assignment, mistakes, kOverrideLimits, place);
   }
@@ -150,7 +151,7 @@ void apply_overrides(Node& root, const std::vector<std::string>& assignments,
 void break_on_purpose(Node& root, Mistakes& mistakes) {
   const Node* const written = root.find("fails_when");
   if (written == nullptr) {
-    mistakes.add(root.source, "doesn't say how its promise can be broken; add `fails_when:` with `set` and `checks`");
+    mistakes.add(root.source, "has no broken variant; add `fails_when:` with `set` and `checks`");
     return;
   }
   const std::optional<FailsWhen> said = fails_when_shape().read(*written, mistakes);
@@ -192,10 +193,10 @@ std::optional<Node> whole_text(std::string_view text, const ScenarioFile& file,
 
 Shape<FailsWhen> fails_when_shape() {
   const Shape<std::string> any = document::text();
-  return Object<FailsWhen>("how a promise is broken")
-      .required("about", &FailsWhen::about, any, "What is broken, in one sentence.")
+  return Object<FailsWhen>("a broken variant")
+      .required("about", &FailsWhen::about, any, "The mistake, in one sentence.")
       .required("set", &FailsWhen::set, document::list_of(any, "a list of overrides", 1, kMostEntries),
-                "What to change, each as of --set: stack.postgres.replication=asynchronous.")
+                "The overrides that make the mistake, written as for --set: stack.postgres.replication=asynchronous.")
       .required(
           "checks", &FailsWhen::checks, document::list_of(any, "a list of checks", 1, kMostEntries),
           "The checks that must then fail: a kind (linearizable), or with its subject (linearizable vault.register).");
@@ -225,44 +226,45 @@ Shape<std::vector<KnownDefect>> known_defects_shape() {
 
 Shape<Timeouts> timeouts_shape() {
   const Shape<Duration> any = document::duration({std::chrono::seconds(1), hours(24)});
-  return Object<Timeouts>("a map of time-outs")
-      .optional("start", &Timeouts::start, any, "Until the stack answers.")
-      .optional("stop", &Timeouts::stop, any, "Until everything is gone.")
-      .optional("check", &Timeouts::check, any, "For one check.");
+  return Object<Timeouts>("a map of timeouts")
+      .optional("start", &Timeouts::start, any, "The limit for the bring-up.")
+      .optional("stop", &Timeouts::stop, any, "The limit for the clean-up.")
+      .optional("check", &Timeouts::check, any, "The limit for one check.");
 }
 
 Shape<Scenario> scenario_shape(const Vocabulary& vocabulary) {
   return Object<Scenario>("a scenario")
       .required("name", &Scenario::name, document::label("a scenario's name"),
-                "What it is called in results; the file's name when left out.")
-      .required("about", &Scenario::about, document::text(), "The promise that it proves, in one sentence.")
+                "The name in results. The default is the file's name.")
+      .required("about", &Scenario::about, document::text(), "The guarantee that the scenario tests, in one sentence.")
       .optional("extends", &Scenario::extends, document::text(200),
-                "FAMILY/NAME of a scenario, or parts/NAME: what holds where this file says nothing else.")
+                "The scenario (FAMILY/NAME) or part (parts/NAME) whose values this file inherits.")
       .required("stack", &Scenario::stack, stack_shape(vocabulary),
                 "A profile (minimal, production), or the components with how many nodes each has.")
       .required("load", &Scenario::load,
                 document::list_of(load_shape(vocabulary), "a list of load entries", 1, kMostEntries),
-                "What clients do meanwhile.")
+                "The workloads that clients run.")
       .optional("faults", &Scenario::faults,
                 document::list_of(fault_shape(vocabulary), "a list of faults", 0, kMostFaults),
-                "What is hurt, and when.")
+                "The faults to inject, with their times.")
       .optional("within_tolerance", &Scenario::within_tolerance, document::flag(),
-                "A fault waits until its component has fewer hurt nodes than it tolerates; one that could not begin "
-                "before its end is skipped, which the report says.")
+                "A fault waits until its component has fewer affected nodes than it tolerates. A fault that cannot "
+                "start before its end time is skipped and reported.")
       .required("duration", &Scenario::duration, document::duration({std::chrono::seconds(1), kLongestRun}),
-                "How long the load lasts, such as 40s.")
+                "The duration of the load, such as 40s.")
       .optional("settle", &Scenario::settle, document::duration({Duration(0), hours(1)}),
-                "Quiet time after the load, before the last look at the system.")
+                "The pause between the end of the load and the final reads.")
       .required("checks", &Scenario::checks,
-                document::list_of(check_shape(vocabulary), "a list of checks", 1, kMostEntries), "What must hold.")
+                document::list_of(check_shape(vocabulary), "a list of checks", 1, kMostEntries),
+                "The checks that must pass.")
       .optional("broken", &Scenario::broken,
                 document::one_of("a way to break the harness", breakage_choices(harness_breakages())),
-                "How the harness itself misbehaves, to prove that it is noticed.")
+                "Makes the harness itself misbehave, to test that this is noticed.")
       .optional("seed", &Scenario::seed, document::seed_number(),
-                "For all that is drawn at random; a new one for each run when left out.")
-      .optional("timeouts", &Scenario::timeouts, timeouts_shape(), "How long the harness waits.")
+                "The seed for all random choices. By default each run gets a new one.")
+      .optional("timeouts", &Scenario::timeouts, timeouts_shape(), "Timeouts of the harness.")
       .optional("fails_when", &Scenario::fails_when, fails_when_shape(),
-                "How to break the promise on purpose (chamber run NAME --broken), and which checks must notice.")
+                "The broken variant (chamber run NAME --broken), and the checks that must fail on it.")
       .optional("skip_invariants", &Scenario::skip_invariants, skipped_invariants_shape(),
                 "Invariants that do not count toward the verdict, each with a reason.")
       .optional("known_defects", &Scenario::known_defects, known_defects_shape(),
@@ -304,7 +306,7 @@ Result<ResolvedStack> read_stack(std::string_view text, const ScenarioFile& file
 }
 
 std::string scenario_schema(const Vocabulary& vocabulary) {
-  Json schema = document::json_schema(scenario_shape(vocabulary), {"scenario.json", "A scenario of chamber"});
+  Json schema = document::json_schema(scenario_shape(vocabulary), {"scenario.json", "A chamber scenario"});
   // What a file that extends another leaves out, it may have from there.
   Json here = Json::array();
   for (const Json& key : schema["required"]) {
@@ -324,7 +326,7 @@ std::string part_schema(const Vocabulary& vocabulary) {
   }
   return document::schema_document(
              {{"type", "object"}, {"properties", std::move(properties)}, {"additionalProperties", false}},
-             {"part.json", "What scenarios of chamber share"})
+             {"part.json", "A part that chamber scenarios share"})
              .dump(2) +
          "\n";
 }

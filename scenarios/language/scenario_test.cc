@@ -91,7 +91,7 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kil, target: vault.leader, for: 1s}]"}),
             "x.yaml:5:23: \"kil\" is not a valid value of \"do\"; did you mean \"kill\"?");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kill, target: vault.leadr}]"}),
-            "x.yaml:5:10: a fault of kill needs the key \"for\": How long it lasts; then it is undone.\n"
+            "x.yaml:5:10: a fault of kill needs the key \"for\": The duration, after which the fault is removed.\n"
             "x.yaml:5:37: \"vault.leadr\" is not a target; did you mean \"vault.leader\"?");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: restart, target: vault-0, for: 1s}]"}),
             "x.yaml:5:49: unknown key \"for\" in a fault of restart; known: at, do, target");
@@ -151,12 +151,12 @@ TEST(Scenario, TellsWhatDoesNotFitTogether) {
             "x.yaml:7:25: \"identity.token\" is not in the load; known: vault.register");
   EXPECT_EQ(
       complaint({.load = "[{workload: postgres.append, rate: 1/s}]", .checks = "[{linearizable: postgres.append}]"}),
-      "x.yaml:7:25: linearizable can't judge \"postgres.append\", which has no model for it; it judges "
+      "x.yaml:7:25: linearizable can't judge \"postgres.append\"; it supports "
       "vault.register, objectstore.put_get");
   EXPECT_EQ(complaint({.faults = "[]", .checks = "[{roles_changed: vault.leader}]"}),
-            "x.yaml:7:26: roles_changed can't pass without a fault; add one to `faults`, or leave the check out");
+            "x.yaml:7:26: roles_changed can't pass without a fault; add one to `faults`, or remove the check");
   EXPECT_EQ(complaint({.checks = "[{linearizable: vault.register}, {linearizable: vault.register}]"}),
-            "x.yaml:7:57: the same check as at x.yaml:7:25; leave one of them out");
+            "x.yaml:7:57: the same check as at x.yaml:7:25; remove one of them");
 }
 
 TEST(Scenario, LoadsOfOneWorkloadHaveNames) {
@@ -165,7 +165,7 @@ TEST(Scenario, LoadsOfOneWorkloadHaveNames) {
       complaint({.load = "[" + entry + ", " + entry + "]"}),
       "x.yaml:4:62: a second load named \"vault.register\", the first is at x.yaml:4:19; give one of them a name of "
       "its own (as: …)\n"
-      "x.yaml:4:84: 120000/s in all is too much; at most 100000/s");
+      "x.yaml:4:84: 120000/s is too high; write at most 100000/s");
   EXPECT_EQ(
       complaint({.load = "[{workload: vault.register, rate: 1/s}, {workload: vault.register, as: hot, rate: 1/s}]",
                  .checks = "[{linearizable: hot}, {linearizable: vault.register}]"}),
@@ -196,7 +196,7 @@ TEST(Scenario, ActionsAreDoneToTheirComponent) {
   EXPECT_NE(complaint({.faults = "[{at: 1s, do: vault.step-down, target: vault.leader}]"}).find("target"),
             std::string::npos);
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: vault.seal, target: postgres.primary, for: 5s}]"}),
-            "x.yaml:5:43: vault.seal is done to nodes of vault, and \"postgres.primary\" is of postgres");
+            "x.yaml:5:43: vault.seal applies to nodes of vault, and \"postgres.primary\" is of postgres");
   EXPECT_EQ(complaint({.checks = "[{upheld: vault.seal}]"}), "x.yaml:7:19: \"vault.seal\" is not among the faults");
 }
 
@@ -234,7 +234,7 @@ TEST(Scenario, ClientsAreTheOtherEndOfALinkAndNoTarget) {
   text.faults = "[{at: 1s, do: delay, target: vault.leader, to: clients, add: 10ms, for: 5s}]";
   EXPECT_EQ(complaint(text), "");
   text.faults = "[{at: 1s, do: kill, target: clients, for: 5s}]";
-  EXPECT_NE(complaint(text).find("clients can't be hurt"), std::string::npos) << complaint(text);
+  EXPECT_NE(complaint(text).find("clients cannot be a fault's target"), std::string::npos) << complaint(text);
 }
 
 TEST(Scenario, ASettingBringsTheComponentThatItNeeds) {

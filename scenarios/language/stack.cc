@@ -37,7 +37,7 @@ Shape<std::int64_t> nodes_shape(const ComponentSpec& spec) {
     if (impossible != spec.impossible.end()) {
       mistakes.add(node.source, fmt::format("{} can't have {} nodes: {}", spec.name, *count, impossible->second));
     } else if (*count == 0) {
-      mistakes.add(node.source, fmt::format("{0} can't have 0 nodes; leave {0} out of the stack", spec.name));
+      mistakes.add(node.source, fmt::format("{0} can't have 0 nodes; remove {0} from the stack", spec.name));
     } else if (*count < 0 || *count > spec.most) {
       mistakes.add(node.source, fmt::format("{} can't have {} nodes; write 1 to {}", spec.name, *count, spec.most));
     } else {
@@ -58,12 +58,14 @@ Shape<ComponentEntry> component_shape(const ComponentSpec& spec, const Vocabular
       },
       [](const ComponentEntry& entry) { return entry.nodes.value_or(Located<std::int64_t>{}); });
   Object<ComponentEntry> full(fmt::format("a map of {}'s settings", spec.name), spec.doc);
-  full.optional("nodes", &ComponentEntry::nodes, nodes, "How many nodes.")
-      .optional("tolerates", &ComponentEntry::tolerates, document::whole({0, spec.most}),
-                "How many of them may be hurt at once; chaos keeps within it. By default what the component promises.")
+  full.optional("nodes", &ComponentEntry::nodes, nodes, "The number of nodes.")
+      .optional(
+          "tolerates", &ComponentEntry::tolerates, document::whole({0, spec.most}),
+          "The number of nodes that may fail at once; chaos stays within it. The default follows from the node count.")
       .optional("engine", &ComponentEntry::engine,
-                document::one_of(fmt::format("an engine of {}", spec.name), spec.engines), "What implements it.")
-      .optional("version", &ComponentEntry::version, document::version_text(), "Of the server.");
+                document::one_of(fmt::format("an engine of {}", spec.name), spec.engines),
+                "The server that implements the component.")
+      .optional("version", &ComponentEntry::version, document::version_text(), "The server's version.");
   add_parameters(full, &ComponentEntry::settings, spec.settings, vocabulary);
   const Shape<ComponentEntry> either = document::short_or_full(brief, full.shape());
   Json schema = either.schema();
@@ -84,21 +86,20 @@ Shape<KubernetesEntry> kubernetes_shape() {
       [](const KubernetesEntry& entry) { return entry.nodes; });
   const Shape<KubernetesEntry> full =
       Object<KubernetesEntry>("a map of Kubernetes' settings",
-                              "What pods run on. It matters only where nodes are pods.")
-          .optional(
-              "nodes", &KubernetesEntry::nodes, nodes,
-              "How many Kubernetes nodes the pods are spread over. One is the control-plane node itself; more are "
-              "workers beside it, and then it has no pods.")
+                              "The Kubernetes cluster. The substrate local ignores it.")
+          .optional("nodes", &KubernetesEntry::nodes, nodes,
+                    "The number of Kubernetes nodes that run pods. With 1 the control-plane node runs them; with more, "
+                    "only workers do.")
           .optional("version", &KubernetesEntry::version, document::version_text(),
-                    "Of Kubernetes: a series such as 1.33, or a release such as 1.33.4.")
+                    "The Kubernetes version: a series such as 1.33, or a release such as 1.33.4.")
           .at_least_one_of({"nodes", "version"});
   return document::short_or_full(brief, full);
 }
 
 Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
-  Object<StackEntry> object("a map of components", "Components with how many nodes each has, or with their settings.");
-  object.optional("profile", &StackEntry::profile, profile_shape(), "What the others change.");
-  object.optional("kubernetes", &StackEntry::kubernetes, kubernetes_shape(), "What pods run on.");
+  Object<StackEntry> object("a map of components", "The components, each with its node count or its settings.");
+  object.optional("profile", &StackEntry::profile, profile_shape(), "The profile that the other keys modify.");
+  object.optional("kubernetes", &StackEntry::kubernetes, kubernetes_shape(), "The Kubernetes cluster.");
   std::vector<std::string> keys = {"profile"};
   for (const ComponentSpec& spec : vocabulary.components) {
     keys.push_back(spec.name);

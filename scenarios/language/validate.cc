@@ -43,7 +43,7 @@ class Validation {
     }
     if (sum > kRateBounds.most) {
       mistakes_.add(scenario_.load.back().rate.source,
-                    fmt::format("{}/s in all is too much; at most {}/s", sum, kRateBounds.most));
+                    fmt::format("a total rate of {}/s is too high; write at most {}/s", sum, kRateBounds.most));
     }
   }
 
@@ -117,14 +117,14 @@ class Validation {
       if (spec.needs_fault && scenario_.faults.empty()) {
         mistakes_.add(
             check.subject.source,
-            fmt::format("{} can't pass without a fault; add one to `faults`, or leave the check out", spec.name));
+            fmt::format("{} can't pass without a fault; add one to `faults`, or remove the check", spec.name));
       }
       std::string identity = fmt::format("{} {}", check.kind, *check.subject);
       for (const auto& [name, value] : check.parameters.all()) identity += fmt::format(" {}={}", name, to_text(*value));
       const auto [first, is_new] = seen.emplace(identity, check.subject.source);
       if (is_new) continue;
       mistakes_.add(check.subject.source,
-                    fmt::format("the same check as at {}; leave one of them out", first->second.text()));
+                    fmt::format("the same check as at {}; remove one of them", first->second.text()));
     }
   }
 
@@ -215,7 +215,7 @@ class Validation {
     std::set<std::string> components;
     for (const std::string& name : targets_in(**fault.target)) components.insert(component_named_by(name));
     if (components.contains(kClients)) {
-      mistakes_.add(where, "clients can't be hurt; name them as the other end of a link, `to: clients`");
+      mistakes_.add(where, "clients cannot be a fault's target; name them as the other end of a link, `to: clients`");
     } else if (*fault.kind == "upgrade" && components.size() > 1) {
       mistakes_.add(where, fmt::format("an upgrade installs one server, but the list has nodes of {}; write one "
                                        "upgrade for each component",
@@ -253,7 +253,7 @@ class Validation {
     for (const std::string& name : targets_in(**fault.target)) {
       const std::optional<TargetPlace> place = place_of(vocabulary_, name);
       if (!place || std::ranges::find(components, place->component) != components.end()) continue;
-      mistakes_.add(fault.target->source, fmt::format("{} is done to nodes of {}, and {} is of {}", spec.name,
+      mistakes_.add(fault.target->source, fmt::format("{} applies to nodes of {}, and {} is of {}", spec.name,
                                                       fmt::join(components, " or "), quote(name), place->component));
     }
   }
@@ -312,9 +312,9 @@ class Validation {
       return;
     }
     if (spec.needs_steps && !entry->up_to) {
-      mistakes_.add(check.subject.source, fmt::format("{} judges a load whose rate rises, and that of {} doesn't; give "
-                                                      "it up_to",
-                                                      spec.name, quote(name)));
+      mistakes_.add(check.subject.source,
+                    fmt::format("{} needs a load whose rate rises, and that of {} does not; give it up_to", spec.name,
+                                quote(name)));
     }
     const std::vector<std::string>& models = vocabulary_.workload(*entry->workload)->models;
     if (!spec.needs_model || std::find(models.begin(), models.end(), spec.name) != models.end()) return;
@@ -323,8 +323,8 @@ class Validation {
       const auto& its = workload.models;
       if (std::find(its.begin(), its.end(), spec.name) != its.end()) able.push_back(workload.name);
     }
-    mistakes_.add(check.subject.source, fmt::format("{} can't judge {}, which has no model for it; it judges {}",
-                                                    spec.name, quote(*entry->workload), fmt::join(able, ", ")));
+    mistakes_.add(check.subject.source, fmt::format("{} does not support the workload {}; it supports {}", spec.name,
+                                                    quote(*entry->workload), fmt::join(able, ", ")));
   }
 
   const Scenario& scenario_;

@@ -138,7 +138,7 @@ Shape<std::string> target_shape(const Vocabulary& vocabulary) {
 }
 
 std::vector<document::Named> breakage_choices(const std::vector<Breakage>& breakages) {
-  std::vector<Named> choices = {{std::string(kNotBroken), "It is the real thing."}};
+  std::vector<Named> choices = {{std::string(kNotBroken), "Nothing is broken."}};
   for (const Breakage& breakage : breakages) choices.push_back({breakage.name, breakage.doc});
   return choices;
 }

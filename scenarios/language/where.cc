@@ -94,7 +94,7 @@ std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const
     for (const FaultEntry& fault : plan.faults) {
       const bool is_target = fault.target && includes(**fault.target, component.name);
       if (is_target || includes(text_of(fault.parameters, "to"), component.name)) {
-        return fmt::format("the fault {} is of {}, and {}", *fault.kind, component.name, replaced->why);
+        return fmt::format("the fault {} targets {}, but {}", *fault.kind, component.name, replaced->why);
       }
     }
   }

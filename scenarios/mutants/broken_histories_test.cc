@@ -200,7 +200,8 @@ TEST_F(Invariants, IncludeWhatAnActionVerifies) {
 TEST_F(Invariants, DoNotMakeALoadOfReadsAloneInconclusive) {
   ASSERT_NO_FATAL_FAILURE(simulate_plan(
       shipped_plan("failover/postgres-primary-host-lost", {kNoSafetyCheck.front(), "load[0].reads=100%"})));
-  EXPECT_THAT(result_of("no_lost_acks postgres.append").not_enforced, HasSubstr("no operations that it could judge"));
+  EXPECT_THAT(result_of("no_lost_acks postgres.append").not_enforced,
+              HasSubstr("no operations that this check can use"));
 }
 
 TEST(InvariantsAndDefects, MistakesAreReportedWithTheirPlace) {

@@ -36,7 +36,7 @@ void AlertWatch::finish() {
 bool AlertWatch::look() {
   auto alerts = source_->alerts(Deadline::in(kAnswer));
   if (!alerts) {
-    log::info("nobody can say which alerts there are: {}", alerts.error().message());
+    log::info("reading the alerts failed: {}", alerts.error().message());
     return false;
   }
   for (auto& [name, nodes] : *alerts) std::ranges::replace(nodes, std::string(), std::string(kAboutNoNode));

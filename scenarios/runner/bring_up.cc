@@ -40,7 +40,7 @@ Result<RunOutcome> judge_bring_up(const RunRequest& request) {
     CheckResult result;
     result.check = "phase " + phase;
     result.judgement = Judgement::kPass;
-    result.summary = fmt::format("its gate was proven {} after the start", human(timing.end - begin));
+    result.summary = fmt::format("it was ready {} after the start", human(timing.end - begin));
     result.evidence = tasks_of(timing.phase, timings);
     results.push_back(std::move(result));
   }

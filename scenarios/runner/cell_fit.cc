@@ -37,7 +37,8 @@ Result<void> require_cell_fits(const RunRequest& request, const BrokenParts& bro
   for (const auto& [component, breakage] : broken) {
     if (breakage->by != BrokenBy::kConfiguration) continue;
     if (request.platform.stack().is_broken(component, breakage->name)) continue;
-    return fail(ErrorKind::kInput, "{} is broken by '{}' when its cell is made, and this cell was made without",
+    return fail(ErrorKind::kInput,
+                "{} must be broken by '{}' when its cell is created, and this cell was not; run without --in",
                 component, breakage->name);
   }
   CHAMBER_CHECK(require_same_settings(request));

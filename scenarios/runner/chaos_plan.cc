@@ -84,7 +84,7 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   asked.overrides.push_back(fmt::format("duration={}", document::to_text(request.length)));
   asked.overrides.push_back(fmt::format("seed={}", request.seed));
   const SubstrateLimits* const substrate = find_substrate(request.on);
-  if (substrate == nullptr) return fail(ErrorKind::kInput, "there is no substrate '{}'", request.on);
+  if (substrate == nullptr) return fail(ErrorKind::kInput, "there is no substrate '{}'; use local or kind", request.on);
   const language::ResolvedStack stack = CHAMBER_TRY(language::stack_of(asked, vocabulary));
   const ChaosRequest wanted{.length = request.length,
                             .seed = request.seed,

@@ -63,7 +63,7 @@ TEST(ChaosPlan, KeepsWithinWhatTheStackSaysThatItTolerates) {
   ASSERT_TRUE(made) << made.error().message();
   for (const DrawnFault& fault : made->schedule.faults) EXPECT_EQ(fault.component, "vault");
   asked.overrides.push_back("stack.vault.tolerates=0");
-  EXPECT_THAT(make(asked).error().message(), HasSubstr("no component of the stack tolerates a hurt node"));
+  EXPECT_THAT(make(asked).error().message(), HasSubstr("no component of the stack tolerates a failed node"));
 }
 
 std::set<std::string> losing_power(const ChaosPlan& made) {

@@ -39,7 +39,7 @@ CheckResult judge_invariant(const language::Invariant& invariant, const Check& c
     result.not_enforced = "this platform's PostgreSQL replicates asynchronously, which can lose acknowledged commits";
   } else if (result.judgement == Judgement::kInconclusive && result.operations == 0) {
     // A load of reads alone, for example. A system that served nothing fails "service restored" instead.
-    result.not_enforced = "the load has no operations that it could judge";
+    result.not_enforced = "the load has no operations that this check can use";
   }
   return result;
 }

@@ -71,7 +71,7 @@ void DiskWatch::look() {
     const auto said = substrate_.commands().exec(node.name, du, "", Deadline::in(kAnswerOfDu));
     const DiskReading reading = said ? read_disk_use(said->output, folder) : DiskReading();
     if (reading.bytes == 0) {
-      log::info("the disk of {} can't be looked at: {}", node.name, said ? said->output : said.error().message());
+      log::info("measuring the disk of {} failed: {}", node.name, said ? said->output : said.error().message());
       continue;
     }
     recorder_.event(EventKind::kNote, std::string(kDiskUseNote) + node.name, reading.text());

@@ -194,7 +194,7 @@ class Run {
     if (!sleep_until(now() + *plan_.settle, request_.stop)) return {};
     disks.finish();
     alerts.finish();
-    request_.progress("final", "reading what is left");
+    request_.progress("final", "running the final reads");
     return side_by_side(parts_, [this](Part& part) -> Result<void> {
       load::Session session(recorder_.get(), part.workload->name(), numbers_);
       const auto finished = part.workload->finish(session, request_.stop, Deadline::in(kFinish));

@@ -24,11 +24,11 @@ const std::vector<CheckWord>& check_words() {
 ParameterSpec when_parameter() {
   return {.name = "when",
           .type = ParameterType::kChoice,
-          .doc = "Which operations count, by their intended start.",
+          .doc = "The operations that count, by their intended start.",
           .fallback = value("always"),
           .choices = {{"always", "All of them."},
                       {"no_fault", "Those outside every fault and its recovery."},
-                      {"fault", "Those within a fault or its recovery."}}};
+                      {"fault", "Those during a fault or its recovery."}}};
 }
 
 Result<When> when_of(const CheckEntry& entry) {
@@ -40,12 +40,13 @@ Result<When> when_of(const CheckEntry& entry) {
 }
 
 ParameterSpec what_parameter() {
-  return {
-      .name = "what",
-      .type = ParameterType::kChoice,
-      .doc = "Which kind of operations.",
-      .fallback = value("all"),
-      .choices = {{"all", "All of them."}, {"writes", "Those that change something."}, {"reads", "Those that don't."}}};
+  return {.name = "what",
+          .type = ParameterType::kChoice,
+          .doc = "The kind of operations that count.",
+          .fallback = value("all"),
+          .choices = {{"all", "All of them."},
+                      {"writes", "Operations that change data."},
+                      {"reads", "Operations that only read."}}};
 }
 
 Result<Which> which_of(const CheckEntry& entry) {

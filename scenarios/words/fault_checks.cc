@@ -104,13 +104,13 @@ CheckWord alerted_word() {
   };
   const ParameterSpec by = {.name = "by",
                             .type = ParameterType::kText,
-                            .doc = "The alerts that may be given for it, with commas between them.",
+                            .doc = "The alerts that may fire for the fault, separated by commas.",
                             .required = true};
   return {{.name = "alerted",
-           .doc = "One of these alerts is given for each such fault, and no other ever.",
+           .doc = "Alerting: one of these alerts fires for each such fault, and no other alert ever fires.",
            .subject = Subject::kFault,
-           .parameters = {by, soon("within", "How long after the fault's beginning."),
-                          soon("clears_within", "How long after its end.")},
+           .parameters = {by, soon("within", "The limit for the alert to fire, from the start of the fault."),
+                          soon("clears_within", "The limit for the alert to clear, from the end of the fault.")},
            .needs_fault = true,
            .needs = components_that([](const ComponentSpec& one) { return one.monitors; }).front()},
           alerted,
@@ -127,10 +127,10 @@ Result<std::vector<Check>> lost_since(const CheckRequest& request) {
 CheckWord lost_since_word() {
   const ParameterSpec by = {.name = "by",
                             .type = ParameterType::kText,
-                            .doc = "The kind of the one fault that may lose something.",
+                            .doc = "The kind of the one fault that may lose data.",
                             .fallback = value("platform.rebuild")};
   return {{.name = "lost_since",
-           .doc = "How long before a disaster the oldest write was acknowledged that it undid.",
+           .doc = "Data loss (RPO): the age of the oldest acknowledged write that the disaster lost.",
            .parameters = {at_most_parameter(), by},
            .needs_fault = true},
           lost_since};
@@ -147,7 +147,7 @@ std::vector<CheckWord> fault_checks() {
            of_subject(check_roles_kept),
            kOfService},
           {{.name = "upheld",
-            .doc = "Each promise that the action looked at was held.",
+            .doc = "Every guarantee that the action verified held.",
             .subject = Subject::kFault,
             .needs_fault = true},
            of_subject(check_upheld)},

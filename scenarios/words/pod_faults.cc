@@ -7,22 +7,22 @@ std::vector<FaultSpec> pod_faults() {
   const ParameterSpec to = {.name = "to",
                             .type = ParameterType::kTarget,
                             .doc =
-                                "Whose Kubernetes nodes are at the other end; every other one when left out, also "
-                                "that of the API server."};
+                                "The target whose Kubernetes nodes are at the other end. The default is all other "
+                                "nodes, including the control plane."};
   return {
       {.name = "delete_pod",
-       .doc = "The pod is deleted; another of its name comes in its place.",
+       .doc = "Deletes the pod. Kubernetes creates a new one with the same name.",
        .lasting = Lasting::kNo,
        .requirements = {{Capability::kPods}, {Capability::kStablePodNames, kOfSubject}},
        .stops_service = true},
       {.name = "evict_pod",
-       .doc = "The pods are asked to go by the Eviction API, which the PodDisruptionBudget may refuse; others come in "
-              "their place.",
+       .doc = "Evicts the pods through the Eviction API, which their PodDisruptionBudget may refuse. Kubernetes "
+              "replaces them.",
        .lasting = Lasting::kNo,
        .requirements = {{Capability::kPods}, {Capability::kStablePodNames, kOfSubject}},
        .stops_service = true},
       {.name = "cordon",
-       .doc = "No pod is put on the target's Kubernetes node.",
+       .doc = "Cordons the target's Kubernetes node, so that no pod is scheduled on it.",
        .requirements = {{Capability::kPods}}},
       {.name = "drain",
        .doc =
@@ -30,23 +30,24 @@ std::vector<FaultSpec> pod_faults() {
        .requirements = {{Capability::kPods}, {Capability::kStablePodNames}},
        .stops_service = true},
       {.name = "pause_node",
-       .doc = "Every process of the target's Kubernetes node and of its pods stands still.",
+       .doc = "Freezes every process of the target's Kubernetes node and of its pods.",
        .takes_kubernetes_node = true,
        .requirements = {{Capability::kPods}},
        .stops_service = true},
       {.name = "stop_node",
-       .doc = "Every process of the target's Kubernetes node dies at once, and is started at the fault's end.",
+       .doc = "Kills every process of the target's Kubernetes node at once. The node is started again when the fault "
+              "ends.",
        .takes_kubernetes_node = true,
        .requirements = {{Capability::kPods}},
        .stops_service = true},
       {.name = "partition_node",
-       .doc = "No packet passes between the target's Kubernetes node and the others; the load alone reaches its pods.",
+       .doc = "Partitions the target's Kubernetes node from the others. Only the load still reaches its pods.",
        .parameters = {to, link_direction()},
        .takes_kubernetes_node = true,
        .requirements = {{Capability::kPods}},
        .stops_service = true},
       {.name = "loss_node",
-       .doc = "A share of the packets between the target's Kubernetes node and the others vanishes, but those of the "
+       .doc = "Drops a share of the packets between the target's Kubernetes node and the others, except those of the "
               "load.",
        .parameters = {lost_share(), to, link_direction()},
        .takes_kubernetes_node = true,

@@ -7,16 +7,16 @@ namespace {
 
 void add_targets_of_any(const ComponentSpec& component, std::vector<TargetSpec>& all) {
   const std::string& name = component.name;
-  all.push_back({name + ".one", name, "One node, drawn from the run's seed."});
+  all.push_back({name + ".one", name, "One node, chosen by the run's seed."});
   all.push_back({name + ".all", name, "Every node."});
   if (component.production < 3) return;
-  all.push_back({name + ".minority", name, "The most nodes that are fewer than half, drawn from the seed.", 3});
-  all.push_back({name + ".majority", name, "The fewest nodes that are more than half, drawn from the seed.", 3});
+  all.push_back({name + ".minority", name, "The largest minority of the nodes, chosen by the run's seed.", 3});
+  all.push_back({name + ".majority", name, "The smallest majority of the nodes, chosen by the run's seed.", 3});
 }
 
 Vocabulary collect_words() {
   Vocabulary words;
-  words.targets = {{kClients, "", "The load's own end of the links, for `to` alone."}};
+  words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."}};
   words.faults = node_faults();
   for (FaultSpec& fault : pod_faults()) words.faults.push_back(std::move(fault));
   for (const Definition& definition : definitions()) {

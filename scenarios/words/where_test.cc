@@ -53,7 +53,7 @@ TEST(Where, PodsAreDeletedWhereThereArePods) {
   const std::string text =
       "name: tried\nabout: tried\nstack: {vault: 3}\nload:\n  - {workload: vault.register, rate: 5/s}\nfaults:\n"
       "  - {at: 1s, do: evict_pod, target: vault.leader}\nduration: 20s\nchecks:\n  - {linearizable: vault.register}\n";
-  EXPECT_THAT(why_not(kLocal, text), HasSubstr("the fault evict_pod: nodes are no pods"));
+  EXPECT_THAT(why_not(kLocal, text), HasSubstr("the fault evict_pod: nodes are not pods"));
   EXPECT_EQ(why_not(kKind, text), "");
 }
 
@@ -65,7 +65,7 @@ TEST(Where, AWholeKubernetesNodeIsLostWhereThereAreSeveral) {
         "checks:\n  - {{linearizable: vault.register}}\n",
         stack);
   };
-  EXPECT_THAT(why_not(kLocal, text("{vault: 3, kubernetes: 3}")), HasSubstr("the fault stop_node: nodes are no pods"));
+  EXPECT_THAT(why_not(kLocal, text("{vault: 3, kubernetes: 3}")), HasSubstr("the fault stop_node: nodes are not pods"));
   EXPECT_EQ(why_not(kKind, text("{vault: 3, kubernetes: 3}")), "");
   const auto plan =
       make_plan({.file = "scenarios/failover/tried.yaml", .text = text("{vault: 3}")}, standard_vocabulary());

@@ -34,7 +34,7 @@ TEST_F(CompletionTest, InBash) {
   EXPECT_EQ(in_bash("chamber matrix pl", "pl"), "plan\n");
   EXPECT_EQ(in_bash("chamber up --on = k", "k"), "kind\n");
   EXPECT_EQ(in_bash("chamber run vault-leader-kil", "vault-leader-kil"), "vault-leader-killed\n");
-  EXPECT_EQ(in_bash("chamber down ''", ""), "\n") << "no cell lives";
+  EXPECT_EQ(in_bash("chamber down ''", ""), "\n") << "no cell is running";
 }
 
 // Somebody waits for it between two keys, also after years of runs.

@@ -96,7 +96,7 @@ Result<int> number_of(std::string_view text, int least, const std::string& what)
   int number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error == std::errc() && end == text.data() + text.size() && number >= least) return number;
-  return fail(ErrorKind::kInput, "{} is '{}'; right would be a number from {}", what, text, least);
+  return fail(ErrorKind::kInput, "{} is '{}'; expected a number from {}", what, text, least);
 }
 
 struct ShardOf {
@@ -105,7 +105,7 @@ struct ShardOf {
 };
 Result<ShardOf> shard_of(const std::string& text) {
   const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return fail(ErrorKind::kInput, "--shard is '{}'; right would be 2/5", text);
+  if (slash == std::string::npos) return fail(ErrorKind::kInput, "--shard is '{}'; write it like 2/5", text);
   const ShardOf shard{CHAMBER_TRY(number_of(text.substr(0, slash), 1, "--shard")),
                       CHAMBER_TRY(number_of(text.substr(slash + 1), 1, "--shard"))};
   if (shard.shard > shard.of) return fail(ErrorKind::kInput, "--shard is {}; there are only {}", text, shard.of);
@@ -148,8 +148,7 @@ Result<int> plan(const MatrixOptions& options) {
   } else if (options.format == "table") {
     text = matrix::plan_table(made);
   } else {
-    return fail(ErrorKind::kInput, "there is no format '{}'; right would be table, json, github or gitlab",
-                options.format);
+    return fail(ErrorKind::kInput, "there is no format '{}'; use table, json, github or gitlab", options.format);
   }
   std::fputs(text.c_str(), stdout);
   return 0;
@@ -190,11 +189,10 @@ Result<void> require_same_plan(const fs::path& folder, const matrix::Plan& now) 
   if (!fs::exists(folder / kPlanFile)) return {};
   const matrix::Plan before = CHAMBER_TRY(saved_plan(folder));
   if (before.digest() == now.digest()) return {};
-  return fail(
-      ErrorKind::kInput,
-      "{0} was begun with another plan: {1}; name another folder with --out, or go on with the plan that it has: "
-      "chamber matrix run {0}/{2} --resume --out {0}",
-      folder.string(), matrix::difference(before, now), kPlanFile);
+  return fail(ErrorKind::kInput,
+              "{0} was started with another plan: {1}; name another directory with --out, or continue its plan: "
+              "chamber matrix run {0}/{2} --resume --out {0}",
+              folder.string(), matrix::difference(before, now), kPlanFile);
 }
 
 Result<int> run(const MatrixOptions& options) {
@@ -239,7 +237,7 @@ Result<int> run(const MatrixOptions& options) {
 }
 
 Result<int> merge(const MatrixOptions& options) {
-  if (options.in.empty()) return fail(ErrorKind::kInput, "say which folders of shards to merge");
+  if (options.in.empty()) return fail(ErrorKind::kInput, "name the directories of the shards to merge");
   const fs::path out = fs::absolute(options.out.empty() ? "merged" : options.out);
   // The plan comes with the shards, so that what they ran is what is asked for.
   const matrix::Plan plan = CHAMBER_TRY(saved_plan(options.in.front()));
@@ -247,7 +245,7 @@ Result<int> merge(const MatrixOptions& options) {
   for (const fs::path& folder : options.in) {
     const matrix::Plan own = fs::exists(folder / kPlanFile) ? CHAMBER_TRY(saved_plan(folder)) : plan;
     if (own.digest() != plan.digest()) {
-      return fail(ErrorKind::kInput, "{} and {} are no shards of one plan: {}", options.in.front().string(),
+      return fail(ErrorKind::kInput, "{} and {} are not shards of one plan: {}", options.in.front().string(),
                   folder.string(), matrix::difference(plan, own));
     }
     const fs::path file = folder / kMatrixResultFile;

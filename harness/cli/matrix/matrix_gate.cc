@@ -26,7 +26,7 @@ Result<json> read_json(const fs::path& path) {
   std::ifstream file(path);
   if (!file) return fail(ErrorKind::kInput, "{} can't be read", path.string());
   json value = json::parse(file, nullptr, false);
-  if (value.is_discarded()) return fail(ErrorKind::kInput, "{} is no JSON", path.string());
+  if (value.is_discarded()) return fail(ErrorKind::kInput, "{} is not JSON", path.string());
   return value;
 }
 
@@ -53,7 +53,7 @@ Result<GivenResult> given_at(const fs::path& path) {
 Result<Day> today_of(const GateOptions& options) {
   const std::string text = options.today.empty() ? wall_time_utc().substr(0, 10) : options.today;
   if (const std::optional<Day> day = day_from(text)) return *day;
-  return fail(ErrorKind::kInput, "--today is '{}'; right would be a day such as 2026-12-31", text);
+  return fail(ErrorKind::kInput, "--today is '{}'; expected a day such as 2026-12-31", text);
 }
 
 // The release that is named, else the only one under which the runs are stored; empty when there is neither.

@@ -228,7 +228,7 @@ TEST_F(MatrixTest, BadInputIsToldBeforeAnythingRuns) {
   for (const char* day : {"18.12.2026", "12/18/2026", "0", "2026-12-32", "2026-12-18 "}) {
     const Ended gate = chamber({"gate", root_, "--today", day});
     EXPECT_EQ(gate.code, 2) << day;
-    EXPECT_THAT(gate.err, HasSubstr("right would be a day such as 2026-12-31")) << day;
+    EXPECT_THAT(gate.err, HasSubstr("expected a day such as 2026-12-31")) << day;
   }
   const Ended format = chamber({"matrix", "plan", plan_of(1), "--format", "xml"});
   EXPECT_EQ(format.code, 2);

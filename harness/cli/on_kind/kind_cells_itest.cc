@@ -73,7 +73,7 @@ TEST_F(KindCells, AWholeKubernetesNodeStopsAndComesBack) {
 TEST_F(KindCells, AFrozenKubernetesNodeGoesWithItsCluster) {
   const Process run = start({"run", "kubernetes-node-stopped", "--on", "kind", "--set", "stack.kubernetes.nodes=2",
                              "--set", "faults[0].do=pause_node"});
-  wait_for_words(run, "now, given a processor 0 times");
+  wait_for_words(run, "now, scheduled 0 times");
   ASSERT_TRUE(run.signal(SIGKILL));
   EXPECT_EQ(end_of(run).code, 128 + SIGKILL);
   const auto gone = eventually({"nothing to be left", Deadline::in(std::chrono::seconds(10))},

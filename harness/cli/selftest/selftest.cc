@@ -19,7 +19,8 @@ constexpr const char* kHealthyRun = "healthy-";
 
 // The twins first, and what can be broken in a living cell behind them in theirs.
 matrix::Plan plan_of(const std::vector<BrokenSystem>& systems, int healthy) {
-  matrix::Plan plan{.matrix = "selftest", .about = "Broken systems and their healthy twins.", .axes = {"scenario"}};
+  matrix::Plan plan{
+      .matrix = "selftest", .about = "Broken systems and their healthy control runs.", .axes = {"scenario"}};
   const auto add = [&](const std::string& id, const BrokenSystem& system, bool is_twin) {
     matrix::Case test{.id = id, .values = {system.scenario}, .arguments = {scenario_file(system).string()}};
     test.limit_s = kLongest;

@@ -19,12 +19,12 @@ doc::Shape<BrokenSystem> system_shape() {
                                                       {"inconclusive", "The run, not the system, is at fault."},
                                                       {"unseen", "No check can see it here."}});
   return doc::Object<BrokenSystem>("a broken system")
-      .required("name", &BrokenSystem::name, doc::label("a broken system's name"), "What it is called.")
-      .required("about", &BrokenSystem::about, doc::text(), "What is broken.")
-      .required("scenario", &BrokenSystem::scenario, doc::label("a scenario's name"), "The healthy twin.")
+      .required("name", &BrokenSystem::name, doc::label("a broken system's name"), "The name.")
+      .required("about", &BrokenSystem::about, doc::text(), "The mistake.")
+      .required("scenario", &BrokenSystem::scenario, doc::label("a scenario's name"), "The healthy control run.")
       .required("broken", &BrokenSystem::broken, doc::list_of(doc::text(), "a list of overrides", 1), "As by --set.")
       .required("caught_by", &BrokenSystem::caught_by, doc::text(), "The beginning of a check's name.")
-      .optional("as", &BrokenSystem::as, judgements, "What the check must say.")
+      .optional("as", &BrokenSystem::as, judgements, "Text that the check's result must contain.")
       .optional("why", &BrokenSystem::why, doc::text(), "Why it is unseen.")
       .optional("quick", &BrokenSystem::quick, doc::flag(), "In the short form too.")
       .optional("own_cell", &BrokenSystem::own_cell, doc::flag(), "Counts on a cell that is new.");

@@ -82,7 +82,7 @@ std::string_view of_twins(const std::vector<SelftestRow>& rows, const std::strin
 }
 
 void print_table(const std::vector<SelftestRow>& rows) {
-  std::puts("broken system                      check that must catch it               caught    took    healthy twin");
+  std::puts("broken system                      check that must catch it               caught    took    control run");
   for (const SelftestRow& row : rows) {
     if (row.twin) continue;
     std::fputs(fmt::format("{:34} {:38} {:9} {:7} {}\n", row.name, row.caught_by, to_string(row.outcome),

@@ -24,7 +24,7 @@ Result<nlohmann::json> expect_json(const Response& response) {
   if (response.body.empty()) return nlohmann::json();
   nlohmann::json parsed = nlohmann::json::parse(response.body, nullptr, false);
   if (parsed.is_discarded()) {
-    return fail(ErrorKind::kSystem, "status {} with a body that is no JSON: {}", response.status, beginning);
+    return fail(ErrorKind::kSystem, "status {} with a body that is not JSON: {}", response.status, beginning);
   }
   return parsed;
 }

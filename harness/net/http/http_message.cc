@@ -35,7 +35,7 @@ std::string_view trimmed(std::string_view text) {
 
 Result<void> append_headers(const Headers& headers, std::string& wire) {
   for (const Header& field : headers) {
-    if (!is_token(field.name)) return fail(ErrorKind::kHarness, "'{}' is no header name", field.name);
+    if (!is_token(field.name)) return fail(ErrorKind::kHarness, "'{}' is not a header name", field.name);
     if (!is_field_value(field.value)) {
       return fail(ErrorKind::kHarness, "the value of header {} has control characters", field.name);
     }
@@ -131,7 +131,7 @@ bool is_field_value(std::string_view text) {
 
 Result<void> append_request(const Request& request, std::string_view default_host, std::string& wire) {
   if (!is_token(request.method) || request.method == "CONNECT") {
-    return fail(ErrorKind::kHarness, "'{}' is no method to send", request.method);
+    return fail(ErrorKind::kHarness, "'{}' is not an HTTP method", request.method);
   }
   if (!is_target(request.target)) {
     return fail(ErrorKind::kHarness, "the request target '{}' is empty or not percent-encoded", request.target);
@@ -146,7 +146,7 @@ Result<void> append_request(const Request& request, std::string_view default_hos
 
 Result<void> append_response(const Response& response, bool head_only, bool close, std::string& wire) {
   if (response.status < 200 || response.status > 999) {
-    return fail(ErrorKind::kHarness, "{} is no final status", response.status);
+    return fail(ErrorKind::kHarness, "{} is not a final status", response.status);
   }
   const bool bodiless = response.status == 204 || response.status == 304;
   wire.append(fmt::format("HTTP/1.1 {} {}\r\n", response.status, reason(response.status)));

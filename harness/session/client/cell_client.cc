@@ -72,7 +72,7 @@ Result<void> CellConnection::hold() {
   while (!interrupted()) {
     const auto message = channel_.receive(Deadline::in(kHostEvery));
     if (!message && message.error().kind() != ErrorKind::kTimeout) {
-      return fail(ErrorKind::kHarness, "the cell ended by itself: {}", message.error().message());
+      return fail(ErrorKind::kHarness, "the cell exited unexpectedly: {}", message.error().message());
     }
   }
   return {};

@@ -84,7 +84,7 @@ class CellHost {
   static void run_before_servers() {
     constexpr double kShares = 8;
     if (const auto shared = share_processors(getpid(), kShares); !shared) {
-      log::debug("the harness has the usual share of the processors: {}", shared.error().message());
+      log::debug("the harness keeps the default CPU share: {}", shared.error().message());
     }
   }
 
@@ -188,13 +188,13 @@ std::vector<std::string> to_arguments(const CellHostOptions& options) {
 
 Result<CellHostOptions> cell_host_options(const std::vector<std::string>& arguments) {
   if (arguments.size() == 2 && arguments[0] == kind::kHostCommand) return CellHostOptions{arguments[1], -1, -1, {}};
-  if (arguments.size() < 4) return fail(ErrorKind::kInput, "{} is not for people", kCellHostCommand);
+  if (arguments.size() < 4) return fail(ErrorKind::kInput, "{} is an internal command", kCellHostCommand);
   std::vector<int> numbers;
   for (std::size_t i = 2; i < arguments.size(); ++i) {
     int number = -1;
     const auto [end, problem] = std::from_chars(arguments[i].data(), arguments[i].data() + arguments[i].size(), number);
     if (problem != std::errc() || end != arguments[i].data() + arguments[i].size() || number < 3) {
-      return fail(ErrorKind::kInput, "{} is not for people", kCellHostCommand);
+      return fail(ErrorKind::kInput, "{} is an internal command", kCellHostCommand);
     }
     numbers.push_back(number);
   }
