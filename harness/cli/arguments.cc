@@ -44,12 +44,12 @@ void add_cell_commands(CLI::App& app, Arguments& a) {
       ->add_option("cell", a.cell, "The cell (default: the only running one)")
       ->type_name("CELL");
   CLI::App* const exec = app.add_subcommand("exec", "Run a program on a node of a cell");
-  exec->add_option("node", a.node, "vault-0, postgres-1, …")->type_name("NODE")->required();
+  exec->add_option("node", a.node, "The node, such as vault-0")->type_name("NODE")->required();
   exec->add_option("program", a.words, "The program and its arguments")->required();
   exec->add_option("--in", a.cell, "The cell (default: the only running one)")->type_name("CELL");
   exec->positionals_at_end();
   CLI::App* const logs = app.add_subcommand("logs", "Print the logs of a node");
-  logs->add_option("node", a.node, "vault-0, postgres-1, … (default: all nodes)")->type_name("NODE");
+  logs->add_option("node", a.node, "The node, such as vault-0 (default: all nodes)")->type_name("NODE");
   logs->add_option("--in", a.cell, "The cell or run (default: the only running cell)")->type_name("RUN");
   app.add_subcommand("reap", "Clean up after runs that were killed");
 }
@@ -191,7 +191,8 @@ void add_results_commands(CLI::App& app, Arguments& a) {
   with_scenario(question("page", "Write the trends and flakes as an HTML page"))
       ->add_option("--out", a.results.out, "The output file (default: results.html)")
       ->type_name("FILE");
-  with_scenario(question("metrics", "Print the latest result of each scenario in OpenMetrics format"));
+  constexpr const char* kMetrics = "metrics";  // house: a subcommand
+  with_scenario(question(kMetrics, "Print the latest result of each scenario in OpenMetrics format"));
 }
 
 void add_chaos_commands(CLI::App& app, Arguments& a) {
