@@ -18,7 +18,7 @@ std::string HurtNodes::enter(const std::vector<std::string>& nodes) {
     if (static_cast<std::int64_t>(hurt.size()) <= most) continue;
     hurt.erase(node);
     return fmt::format("{} tolerates {} affected node{}, and {}", component, most, most == 1 ? "" : "s",
-                       hurt.empty() ? "that is none" : fmt::format("{} is not whole again", fmt::join(hurt, ", ")));
+                       hurt.empty() ? "that is none" : fmt::format("{} is not recovered yet", fmt::join(hurt, ", ")));
   }
   hurt_ = std::move(wanted);
   return {};

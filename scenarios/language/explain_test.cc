@@ -20,7 +20,7 @@ TEST(Explain, ToldOfEveryKindOfPart) {
   EXPECT_THAT(*explain_part(vocabulary, "partition"), HasSubstr("fault partition"));
   EXPECT_THAT(*explain_part(vocabulary, "postgres"), HasSubstr("needs: dcs, loadbalancer"));
   EXPECT_THAT(*explain_part(vocabulary, "vault.standby.one"), HasSubstr("target"));
-  EXPECT_THAT(*explain_part(vocabulary, "vault.register"), HasSubstr("judged by: linearizable"));
+  EXPECT_THAT(*explain_part(vocabulary, "vault.register"), HasSubstr("checks: linearizable"));
   EXPECT_THAT(*explain_part(vocabulary, "outage"), HasSubstr("at_most"));
   EXPECT_THAT(*explain_part(vocabulary, "raft.election_budget"), HasSubstr("needs: at least 2 nodes of vault"));
 }

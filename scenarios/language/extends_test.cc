@@ -85,7 +85,7 @@ TEST_F(ExtendsTest, AnOverrideComesLast) {
   ASSERT_TRUE(made) << made.error().message();
   EXPECT_EQ(source(*made, "load[0].rate"), "7/s from --set load[0].rate");
   EXPECT_EQ(source(*made, "stack.vault.performance_multiplier"), "5 from --set stack.vault.performance_multiplier");
-  EXPECT_NE(plan("extends: failover/other\n", {"extends=parts/base"}).error().message().find("stands in its file"),
+  EXPECT_NE(plan("extends: failover/other\n", {"extends=parts/base"}).error().message().find("cannot be overridden"),
             std::string::npos);
 }
 

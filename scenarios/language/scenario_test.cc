@@ -151,7 +151,7 @@ TEST(Scenario, TellsWhatDoesNotFitTogether) {
             "x.yaml:7:25: \"identity.token\" is not in the load; known: vault.register");
   EXPECT_EQ(
       complaint({.load = "[{workload: postgres.append, rate: 1/s}]", .checks = "[{linearizable: postgres.append}]"}),
-      "x.yaml:7:25: linearizable can't judge \"postgres.append\"; it supports "
+      "x.yaml:7:25: linearizable does not support the workload \"postgres.append\"; it supports "
       "vault.register, objectstore.put_get");
   EXPECT_EQ(complaint({.faults = "[]", .checks = "[{roles_changed: vault.leader}]"}),
             "x.yaml:7:26: roles_changed can't pass without a fault; add one to `faults`, or remove the check");
@@ -165,7 +165,7 @@ TEST(Scenario, LoadsOfOneWorkloadHaveNames) {
       complaint({.load = "[" + entry + ", " + entry + "]"}),
       "x.yaml:4:62: a second load named \"vault.register\", the first is at x.yaml:4:19; give one of them a name of "
       "its own (as: …)\n"
-      "x.yaml:4:84: 120000/s is too high; write at most 100000/s");
+      "x.yaml:4:84: a total rate of 120000/s is too high; write at most 100000/s");
   EXPECT_EQ(
       complaint({.load = "[{workload: vault.register, rate: 1/s}, {workload: vault.register, as: hot, rate: 1/s}]",
                  .checks = "[{linearizable: hot}, {linearizable: vault.register}]"}),

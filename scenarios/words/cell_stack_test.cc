@@ -75,7 +75,7 @@ TEST(CellStack, CarriesATeamsAlertRulesFromBesideTheScenario) {
   std::ofstream(folder / "board.json") << "{\n  \"panels\": [,]\n}";
   const auto wrong = cell("{vault: 1, metrics: {nodes: 1, dashboard: board.json}}", scenario);
   ASSERT_FALSE(wrong);
-  EXPECT_THAT(wrong.error().message(), testing::HasSubstr("board.json:2:14: this is no JSON"));
+  EXPECT_THAT(wrong.error().message(), testing::HasSubstr("board.json:2:14: this is not JSON"));
   std::filesystem::remove_all(folder);
 }
 

@@ -181,8 +181,8 @@ TEST_F(Project, ThatIsAnothersIsTakenWhenItIsNamed) {
   const auto refused = Catalogue::open();
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
-  EXPECT_THAT(refused.error().message(), HasSubstr(folder + " is another user's"));
-  EXPECT_THAT(refused.error().message(), HasSubstr("CHAMBER_PROJECT=" + folder + " takes it"));
+  EXPECT_THAT(refused.error().message(), HasSubstr(folder + " belongs to another user"));
+  EXPECT_THAT(refused.error().message(), HasSubstr("CHAMBER_PROJECT=" + folder + " to use it"));
   ::setenv("CHAMBER_PROJECT", folder.c_str(), 1);
   EXPECT_TRUE(Catalogue::open());
 }
@@ -193,7 +193,7 @@ TEST_F(Project, ThatIsNamedMustBeThere) {
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
   EXPECT_THAT(refused.error().message(),
-              HasSubstr((root_ / "team/src/tests/chamber").string() + ", which is no folder"));
+              HasSubstr((root_ / "team/src/tests/chamber").string() + ", which is not a directory"));
 }
 
 TEST_F(Project, HasItsOwnFilesFirst) {
