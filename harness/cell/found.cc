@@ -39,10 +39,17 @@ Shape<FoundLogin> login_shape() {
       .required("namespace", &L::name_space, any_text(), "")
       .required("secret", &L::secret, any_text(), "")
       .required("user_key", &L::user_key, any_text(), "")
-      .required("password_key", &L::password_key, any_text(), "");
+      .required("password_key", &L::password_key, any_text(), "")
+      .optional("user_secret", &L::user_secret, any_text(), "")
+      .optional("password", &L::password, any_text(), "");
 }
 
 }  // namespace
+
+std::string FoundComponent::trait(const std::string& name) const {
+  const auto found = traits.find(name);
+  return found == traits.end() ? "" : found->second;
+}
 
 const Shape<Clue>& clue_shape() {
   static const Shape<Clue> shape = Object<Clue>("a clue")
@@ -53,26 +60,31 @@ const Shape<Clue>& clue_shape() {
 
 const Shape<FoundComponent>& found_shape() {
   using F = FoundComponent;
-  static const Shape<F> shape = Object<F>("a component that others made")
-                                    .required("component", &F::component, any_text(), "")
-                                    .required("made_by", &F::made_by, any_text(), "")
-                                    .required("pods", &F::pods, document::many(pod_shape()), "")
-                                    .required("port", &F::port, document::count<std::uint16_t>(), "")
-                                    .required("service", &F::service, any_text(), "")
-                                    .required("address", &F::address, any_text(), "")
-                                    .required("service_port", &F::service_port, document::count<std::uint16_t>(), "")
-                                    .required("configuration", &F::configuration, any_text(), "")
-                                    .required("login", &F::login, login_shape(), "")
-                                    .required("tls", &F::tls, tls_shape(), "")
-                                    .required("issuer", &F::issuer, any_text(), "")
-                                    .required("has_patroni", &F::has_patroni, document::flag(), "")
-                                    .required("serves_identity", &F::serves_identity, document::flag(), "")
-                                    .required("failover_s", &F::failover_s, document::amount(), "")
-                                    .required("replaces_ours", &F::replaces_ours, document::flag(), "")
-                                    .required("slower", &F::slower, document::amount(), "")
-                                    .required("why_slower", &F::why_slower, any_text(), "")
-                                    .required("clues", &F::clues, document::many(clue_shape()), "")
-                                    .required("missing", &F::missing, document::texts(), "");
+  static const Shape<F> shape =
+      Object<F>("a deployed component")
+          .required("component", &F::component, any_text(), "")
+          .required("made_by", &F::made_by, any_text(), "")
+          .required("pods", &F::pods, document::many(pod_shape()), "")
+          .required("port", &F::port, document::count<std::uint16_t>(), "")
+          .required("service", &F::service, any_text(), "")
+          .required("address", &F::address, any_text(), "")
+          .required("service_port", &F::service_port, document::count<std::uint16_t>(), "")
+          .required("configuration", &F::configuration, any_text(), "")
+          .required("login", &F::login, login_shape(), "")
+          .required("tls", &F::tls, tls_shape(), "")
+          .required("issuer", &F::issuer, any_text(), "")
+          .required("has_patroni", &F::has_patroni, document::flag(), "")
+          .required("serves_identity", &F::serves_identity, document::flag(), "")
+          .required("failover_s", &F::failover_s, document::amount(), "")
+          .required("replaces_ours", &F::replaces_ours, document::flag(), "")
+          .required("slower", &F::slower, document::amount(), "")
+          .required("why_slower", &F::why_slower, any_text(), "")
+          .required("clues", &F::clues, document::many(clue_shape()), "")
+          .required("missing", &F::missing, document::texts(), "")
+          .optional("process", &F::process, any_text(), "")
+          .optional("selector", &F::selector, any_text(), "")
+          .optional("why_untested", &F::why_untested, any_text(), "")
+          .optional("traits", &F::traits, document::map_of(any_text(), any_text(), "a map of traits"), "");
   return shape;
 }
 

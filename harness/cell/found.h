@@ -1,7 +1,8 @@
-// Components that others made and started, as they were found in a Kubernetes cluster. Plain data.
+// A team's own components, as they were found in a Kubernetes cluster. Plain data.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -10,27 +11,29 @@
 
 namespace chamber {
 
-// Something that was seen there, and the object that says it.
+// A fact, and the object that shows it.
 struct Clue {
   std::string fact;     // "3 nodes"
   std::string seen_in;  // "StatefulSet vault/vault"
 };
 
-// What clients log in with. Of a secret only the place is known here.
+// Where the administrator's credentials are.
 struct FoundLogin {
-  std::string user;          // "postgres"; empty: the Secret says it
-  std::string name_space;    //
-  std::string secret;        // the Secret's name; empty: there is none
-  std::string user_key;      // of it
-  std::string password_key;  //
+  std::string user;              // "postgres"; empty: a Secret has it
+  std::string name_space;        //
+  std::string secret;            // the Secret's name; empty: there is none
+  std::string user_key;          // of the Secret
+  std::string password_key;      //
+  std::string user_secret = {};  // has `user_key`, if `secret` does not
+  std::string password = {};     // without a Secret: the manifest's plain text. Never write it to a file.
 };
 
 // How its listeners are verified.
 struct FoundTls {
-  std::string secret;          // with the certificate of who signed theirs; empty: they speak plain text
-  std::string key;             // of it
+  std::string secret;          // with the CA certificate; empty: no TLS
+  std::string key;             // of the Secret
   std::string name;            // that each node's certificate has
-  std::string authority = {};  // what stands there, once it was read
+  std::string authority = {};  // the CA certificate, once it was read
 };
 
 struct FoundComponent {
@@ -38,23 +41,32 @@ struct FoundComponent {
   std::string made_by;         // "hashicorp/vault-helm"
   std::vector<FoundPod> pods;  // the component's nodes, in their order
   std::uint16_t port = 0;      // that they listen on for clients
-  // The Service that clients go by, and its address and port.
+  std::string process;         // the name of the server's program
+  std::string selector;        // the value of the hint `pods` that chooses this deployment
+  // The clients' Service, and its address and port.
   std::string service;  // "vault-active.vault.svc"
-  std::string address;
+  std::string address;  // "None" for a headless Service
   std::uint16_t service_port = 0;
   std::string configuration;  // the server's own, as the cluster has it
   FoundLogin login;
   FoundTls tls;
   std::string issuer;            // of identity: "https://login.example:8443"
   bool has_patroni = false;      // of postgres
-  bool serves_identity = false;  // of postgres: it is their identity's database, and both are tested together
-  double failover_s = 0;         // of postgres without Patroni: what the team says it takes; 0: nobody did
-  bool replaces_ours = false;    // where its Adoption says so; else ours is tested, and stands beside it
-  // How many times as long as ours it takes by its configuration to replace a leader that was lost, and what says so.
+  bool serves_identity = false;  // of postgres: it is the database of the team's identity server
+  double failover_s = 0;         // of postgres without Patroni: the hint `failover`; 0: not given
+  bool replaces_ours = false;    // it can replace the built-in component
+  std::string why_untested;      // if it cannot: the reason, and what to do
+  // Further facts, which only the component's own code reads.
+  std::map<std::string, std::string> traits;
+  // How many times as long as the built-in component it takes to replace a lost leader, and the setting that says so.
   double slower = 1;
   std::string why_slower;
   std::vector<Clue> clues;           // how all this is known
-  std::vector<std::string> missing;  // why it is not whole (yet): "vault/vault-2 waits: …"
+  std::vector<std::string> missing;  // why it is not complete (yet): "vault/vault-2 waits: …"
+
+  [[nodiscard]] bool is_headless() const { return address == "None"; }
+  // Empty when it is not set.
+  [[nodiscard]] std::string trait(const std::string& name) const;
 };
 
 [[nodiscard]] const document::Shape<Clue>& clue_shape();

@@ -81,6 +81,8 @@ RunRecord record_of(const ArtifactRequest& request) {
   record.scenario = {plan.name.value, plan.about.value, plan.file, plan.family};
   record.stack.profile = plan.stack.profile.value;
   for (const language::ResolvedComponent& component : plan.stack.components) {
+    // Kubernetes or a team's own component may have replaced it.
+    if (request.platform.stack().nodes(component.name) == 0) continue;
     record.stack.components[component.name] = static_cast<int>(*component.nodes);
   }
   record.substrate = request.platform.substrate().name();

@@ -78,13 +78,8 @@ class TeamComponents : public KindCells {
 
 TEST_F(TeamComponents, APatroniClusterIsFoundAndFailsOver) {
   write_manifests("postgres", 2);
-  // chamber waits for the standby to stream. Patroni makes it synchronous some seconds later, and promotes no other.
-  const Ended run = run_on(
-      "  - manifests: postgres.yaml\n"
-      "  - run: kubectl -n database wait --timeout=120s endpoints/orders-sync --for=create\n"
-      "  - run: kubectl -n database wait --timeout=60s endpoints/orders-sync "
-      "--for=jsonpath={.metadata.annotations.sync_standby}\n",
-      {"postgres-primary-host-lost", "--set", "stack.postgres.nodes=2"});
+  // The scenario is written for three nodes.
+  const Ended run = run_on("  - manifests: postgres.yaml\n", {"postgres-primary-host-lost"});
   if (starved(run)) CHAMBER_LACKS(run.out);
   ASSERT_EQ(run.code, 0) << run.err << run.out;
   const json record = json_of(only_folder() / "run.json");
@@ -94,6 +89,7 @@ TEST_F(TeamComponents, APatroniClusterIsFoundAndFailsOver) {
   EXPECT_THAT(origins_of(record, "postgres"), ElementsAre("patroni/patroni, kubernetes/: 2 nodes"));
   EXPECT_THAT(each(record.at("engines"), "component"), ElementsAre("postgres", "harness"))
       << "the built-in etcd and HAProxy must not run";
+  EXPECT_EQ(record.at("stack").at("components"), json({{"postgres", 2}}));
   EXPECT_GT(record.at("platform").at("stretched").get<double>(), 1);
   EXPECT_THAT(record.at("platform").at("why_stretched").get<std::string>(), HasSubstr("ttl is 10 s"));
   EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("postgres-"), StartsWith("postgres-")));
@@ -133,7 +129,7 @@ TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLoses
   const json record = json_of(only_folder() / "run.json");
   EXPECT_THAT(each(record.at("platform").at("found"), "text"),
               IsSupersetOf({"identity of zitadel/zitadel-charts, 2 nodes", "clients go to sso-zitadel.login.svc:8080",
-                            "it is asked as https://sso.team.test", "its database is orders.database.svc"}));
+                            "its issuer is https://sso.team.test", "its database is orders.database.svc"}));
   EXPECT_THAT(origins_of(record, "identity"), ElementsAre("zitadel/zitadel-charts: 2 nodes"));
   EXPECT_THAT(origins_of(record, "postgres"), ElementsAre(StartsWith("patroni/patroni, kubernetes/")));
   EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("identity-")));

@@ -5,6 +5,7 @@
 
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
+#include "harness/session/platform/platform_fit_nodes.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
@@ -17,40 +18,32 @@ const Adoption& adoption_of(const FoundComponent& found) {
 }
 
 Capabilities capabilities_of(const FoundComponent& found) {
-  return [&found](const Requirement& needed) {
-    const bool lacks = needed.capability == Capability::kProvisioned ||
-                       (needed.capability == Capability::kStablePodNames && !found.pods.front().has_successors());
-    const bool is_meant = needed.component.empty() || needed.component == found.component;
-    return lacks && is_meant ? fmt::format("the {} that chamber sets up", found.component) : "";
+  return [&found](const Requirement& needed) -> std::string {
+    if (!needed.component.empty() && needed.component != found.component) return "";
+    if (needed.capability == Capability::kProvisioned)
+      return fmt::format("the {} that chamber sets up", found.component);
+    const bool lacks_names = needed.capability == Capability::kStablePodNames && !found.pods.front().has_successors();
+    return lacks_names ? fmt::format("pods that keep their names, and your {} is a Deployment", found.component) : "";
   };
 }
 
-// Theirs is as they configured it: what the plan asks of ours must be what it asks of any.
-std::string setting_of_ours(const FoundComponent& found, const language::Plan& plan) {
+// The team's configuration is not changed, so a plan cannot ask for one.
+std::string unmet_setting(const FoundComponent& found, const language::Plan& plan) {
   const language::ResolvedComponent* const asked = plan.stack.find(found.component);
   if (asked == nullptr) return "";
   const auto tolerates = adoption_of(found).tolerates;
   for (const auto& [name, value] : asked->settings.all()) {
     const std::string text = document::to_text(value.value);
-    if (tolerates == nullptr || tolerates(name, text)) continue;
+    if (tolerates == nullptr || tolerates(name, text, plan)) continue;
     const bool is_set = value.source.text().starts_with("--set");
-    return fmt::format("stack.{0}.{1} is {2}, and their {0} is as they configured it{3}", found.component, name, text,
-                       is_set ? "; leave that --set out, or in a matrix take `environment: [as-written]`" : "");
+    return fmt::format("stack.{0}.{1} is {2}, and chamber does not reconfigure your {0}{3}", found.component, name,
+                       text, is_set ? "; remove that --set, or in a matrix use `environment: [as-written]`" : "");
   }
   return "";
 }
 
-// What may be lost of so many is what the plan is about.
-std::string other_number(const FoundComponent& found, const language::Plan& plan) {
-  const auto nodes = static_cast<std::size_t>(plan.stack.nodes(found.component));
-  if (adoption_of(found).any_node_count || nodes == found.pods.size() || fault_of(plan, found.component).empty())
-    return "";
-  return fmt::format("stack.{0}.nodes is {1}, and theirs has {2}; `--set stack.{0}.nodes={2}` runs it with these",
-                     found.component, nodes, found.pods.size());
-}
-
-// Whether what a broken form sets would leave theirs as it is: nothing would be broken, and the checks blamed.
-bool misses_theirs(const FoundComponent& found, const std::string& assignment) {
+// Whether a broken variant's assignment would not reach the component. The checks would then be blamed for passing.
+bool misses_platform(const FoundComponent& found, const std::string& assignment) {
   const Adoption& adoption = adoption_of(found);
   for (const std::string& replaced : adoption.replaces) {
     if (assignment.starts_with("stack." + replaced + ".")) return true;
@@ -71,10 +64,10 @@ bool misses_theirs(const FoundComponent& found, const std::string& assignment) {
 std::string why_not_broken(const FoundComponent& found, const language::Plan& plan) {
   if (!plan.is_broken || !plan.fails_when) return "";
   for (const std::string& assignment : *plan.fails_when->set) {
-    if (!misses_theirs(found, assignment)) continue;
+    if (!misses_platform(found, assignment)) continue;
     return fmt::format(
-        "its broken form sets {}, which does not reach their {}; make that mistake in their values, and run it without "
-        "--broken",
+        "its broken variant sets {}, which does not reach your {}; make that mistake in your values, and run it "
+        "without --broken",
         assignment, found.component);
   }
   return "";
@@ -106,8 +99,8 @@ Scope scope_of(const TeamPlatform& platform, const language::Plan& plan) {
   const auto is_other = [&](const std::string& name, const std::string& cause,
                             std::map<std::string, std::string>& into) {
     const std::string component = component_judged_by(name);
-    const bool is_theirs = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
-    if (component.empty() || is_theirs || may_test_built_in(platform, component)) return false;
+    const bool is_tested = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
+    if (component.empty() || is_tested || may_test_built_in(platform, component)) return false;
     into.emplace(component, cause);
     return true;
   };
@@ -162,17 +155,45 @@ std::string why_not_built_in(const TeamPlatform& platform, const language::Plan&
       fmt::join(reasons, " and "), fmt::join(allowed, ", "));
 }
 
-// A pass would be taken for one of theirs.
-std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
-                           const language::Plan& plan) {
-  if (tested.empty() && platform.built_in.empty()) return "nothing of theirs would be tested by it";
+std::string why_ambiguous(const std::vector<const FoundComponent*>& tested, const std::string& component) {
+  std::vector<std::string> lines;
+  for (const FoundComponent* const one : tested) {
+    if (one->component == component) lines.push_back(fmt::format("`{}: {{pods: \"{}\"}}`", component, one->selector));
+  }
+  if (lines.size() < 2) return "";
+  return fmt::format("found {} deployments of {}; choose one with {} in the platform file", lines.size(), component,
+                     fmt::join(lines, " or "));
+}
+
+bool has_load_on(const language::Plan& plan, const std::string& component) {
+  return std::ranges::any_of(plan.load,
+                             [&](const auto& load) { return component_named_by(*load.workload) == component; });
+}
+
+// Why a deployment that the plan is about cannot be tested at all. Empty if another one of its kind can.
+std::string why_untestable(const TeamPlatform& platform, const FoundComponent& found, const language::Plan& plan,
+                           bool tests_others) {
+  const auto is_usable = [&](const FoundComponent& one) {
+    return one.component == found.component && one.why_untested.empty();
+  };
+  if (std::ranges::any_of(platform.components, is_usable) || may_test_built_in(platform, found.component)) return "";
+  if (fault_of(plan, found.component).empty() && (tests_others || !has_load_on(plan, found.component))) return "";
+  return fmt::format("your {} cannot be tested: {}", found.component, found.why_untested);
+}
+
+// A pass must not be taken for one of the platform.
+std::string why_not_about_platform(const TeamPlatform& platform, const std::vector<const FoundComponent*>& tested,
+                                   const language::Plan& plan) {
   for (const FoundComponent& found : platform.components) {
+    if (std::string why = why_untestable(platform, found, plan, !tested.empty()); !why.empty()) return why;
+  }
+  if (tested.empty() && platform.built_in.empty()) return "it tests no component of your platform";
+  for (const FoundComponent& found : platform.components) {
+    if (std::string why = why_ambiguous(tested, found.component); !why.empty()) return why;
     const auto count = std::ranges::count(tested, found.component, &FoundComponent::component);
-    if (count > 1)
-      return fmt::format("there are {0} of {1}; write `{1}: {{pods: LABEL=VALUE}}` for one", count, found.component);
     const std::string fault = fault_of(plan, found.component);
     if (count == 0 && !fault.empty() && !may_test_built_in(platform, found.component))
-      return fmt::format("{} would hurt our {}, and not theirs", fault, found.component);
+      return fmt::format("{} would hit the built-in {}, not yours", fault, found.component);
   }
   return "";
 }
@@ -180,8 +201,10 @@ std::string why_not_theirs(const TeamPlatform& platform, const std::vector<const
 }  // namespace
 
 TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
-  for (FoundComponent& component : platform.components)
+  for (FoundComponent& component : platform.components) {
     component.replaces_ours = takes_place(definitions(), component, stack);
+    component.login.password.clear();
+  }
   return platform;
 }
 
@@ -196,9 +219,17 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
 }
 
 std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan) {
+  std::vector<Clue> notes;
+  for (const FoundComponent* const found : tested_by(platform, plan)) {
+    const std::int64_t asked = plan.stack.nodes(found->component);
+    if (asked == std::ssize(found->pods)) continue;
+    notes.push_back({fmt::format("stack.{}.nodes is {} as in your platform, instead of {}", found->component,
+                                 found->pods.size(), asked),
+                     platform.file});
+    plan = with_node_count(std::move(plan), *found);
+  }
   Scope scope = scope_of(platform, plan);
   plan = std::move(scope.plan);
-  std::vector<Clue> notes;
   for (const auto& [component, first] : scope.omitted) {
     notes.push_back({fmt::format("{0} is built in, so its loads and checks are omitted, such "
                                  "as {1}; `test_built_in: [{0}]` keeps them",
@@ -210,18 +241,18 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
 
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
   if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
-    return fmt::format("it takes more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` into the platform file",
+    return fmt::format("it needs more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` in the platform file",
                        *plan.stack.kubernetes_nodes);
   }
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
-  if (std::string why = why_not_theirs(platform, tested, plan); platform.whole && !why.empty()) return why;
+  if (std::string why = why_not_about_platform(platform, tested, plan); platform.whole && !why.empty()) return why;
   for (const FoundComponent* const found : tested) {
     if (std::string why = language::unmet_requirement(plan, language::standard_vocabulary(), capabilities_of(*found));
         !why.empty())
       return why;
     if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
-    if (std::string why = setting_of_ours(*found, plan); !why.empty()) return why;
-    if (std::string why = other_number(*found, plan); platform.whole && !why.empty()) return why;
+    if (std::string why = unmet_setting(*found, plan); !why.empty()) return why;
+    if (std::string why = why_not_with_node_count(plan, *found); platform.whole && !why.empty()) return why;
     const auto other_reason = adoption_of(*found).why_not;
     if (std::string why = other_reason == nullptr ? "" : other_reason(*found, plan); !why.empty()) return why;
   }

@@ -9,14 +9,15 @@
 
 namespace chamber {
 
-// For runs in a cell that has this stack: where it has ours beside theirs, no plan gets at theirs.
+// For later runs in a cell with this stack, where a built-in component may stand in for the team's. It has no
+// passwords, so it can be written to a file.
 [[nodiscard]] TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack);
-// Those of its components that the plan tests in place of ours.
+// Those of its components that the plan tests in place of built-in ones.
 [[nodiscard]] std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan);
 // Why the plan can't be run on it as it is written; empty when it can, or that is not known yet.
 [[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
-// Removes the loads and checks of built-in components that the platform file does not ask to test, so that the verdict
-// is about the platform alone. Returns a note for the report on each such component.
+// Gives the plan the platform's node counts, and removes the loads and checks of built-in components that the platform
+// file does not ask to test, so that the verdict is about the platform alone. Returns a note on each change.
 [[nodiscard]] std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan);
 
 }  // namespace chamber

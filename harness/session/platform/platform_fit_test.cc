@@ -47,7 +47,7 @@ TEST(TeamPlatform, CarriesWhatAsksNothingOfServersThatWeMade) {
               testing::HasSubstr("stack.vault.seal is transit"));
   EXPECT_EQ(why_not("{postgres: 3}", "postgres.append"), "");
   EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"),
-              testing::HasSubstr("stack.postgres.ttl is 9s, and their postgres is as they configured it"));
+              testing::HasSubstr("stack.postgres.ttl is 9s, and chamber does not reconfigure your postgres"));
   EXPECT_EQ(why_not("{postgres: 2}", "postgres.append"), "") << "none of them is hurt";
   EXPECT_EQ(why_not("{objectstore: 4, vault: 1}", "objectstore.put_get"), "");
 }
@@ -60,7 +60,7 @@ TEST(TeamPlatform, ASettingThatIsNotTheScenariosOwnIsToldWithTheWayOut) {
       language::standard_vocabulary());
   ASSERT_TRUE(plan) << plan.error().message();
   EXPECT_THAT(why_not_on(platform, *plan), testing::HasSubstr("`environment: [as-written]`"));
-  EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"), testing::EndsWith("configured it"));
+  EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"), testing::EndsWith("your postgres"));
 }
 
 TEST(TeamPlatform, WhatLooksAtTheDisksOfTheirPodsIsNotRun) {
@@ -96,14 +96,13 @@ TEST(TeamPlatform, WhatWouldOnlyHurtOursIsNotRun) {
                                         fmt::format("faults: [{{at: 1s, do: kill, target: {}, for: 2s}}]\n", target)));
   };
   using testing::HasSubstr;
-  EXPECT_THAT(why("{vault: 3, postgres: 3}", "postgres.primary"), HasSubstr("would hurt our postgres"));
-  EXPECT_THAT(why("{postgres: 3}", "loadbalancer.one"), HasSubstr("what their postgres doesn't have"));
+  EXPECT_THAT(why("{vault: 3, postgres: 3}", "postgres.primary"), HasSubstr("would hit the built-in postgres"));
+  EXPECT_THAT(why("{postgres: 3}", "loadbalancer.one"), HasSubstr("which your postgres does not have"));
   EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("`postgres: {failover: 60s}`"));
-  EXPECT_THAT(why("{postgres: 2}", "postgres.primary"), HasSubstr("nodes is 2, and theirs has 3"));
   platform.components[1].failover_s = 30;
   EXPECT_EQ(why("{postgres: 3}", "postgres.primary"), "");
   platform.components[1].replaces_ours = false;
-  EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("nothing of theirs"));
+  EXPECT_THAT(why("{postgres: 3}", "postgres.primary"), HasSubstr("no component of your platform"));
 }
 
 TEST(TeamPlatform, ABrokenFormThatWouldLeaveTheirsWholeIsNotRun) {
@@ -118,8 +117,8 @@ TEST(TeamPlatform, ABrokenFormThatWouldLeaveTheirsWholeIsNotRun) {
   };
   EXPECT_EQ(why("stack.vault.broken=drops_acknowledged_writes"), "");
   EXPECT_EQ(why("stack.vault.attended=false"), "");
-  EXPECT_THAT(why("stack.vault.nodes=1"), testing::HasSubstr("does not reach their vault"));
-  EXPECT_THAT(why("stack.vault.audited=false"), testing::HasSubstr("does not reach their vault"));
+  EXPECT_THAT(why("stack.vault.nodes=1"), testing::HasSubstr("does not reach your vault"));
+  EXPECT_THAT(why("stack.vault.audited=false"), testing::HasSubstr("does not reach your vault"));
 }
 
 // Of a platform file whose sources are the Vault that tests on Kubernetes have, and `more`.
@@ -135,7 +134,8 @@ TEST(TeamPlatform, WhatIsNotRunIsKnownWithoutACluster) {
   using testing::HasSubstr;
   const TeamPlatform platform = foreseen_with({});
   EXPECT_EQ(why_not_on(platform, plan_of("{vault: 3}", "vault.register")), "");
-  EXPECT_THAT(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")), HasSubstr("nothing of theirs"));
+  EXPECT_THAT(why_not_on(platform, plan_of("{postgres: 3}", "postgres.append")),
+              HasSubstr("no component of your platform"));
   EXPECT_THAT(why_not_on(platform, plan_of("{vault: 3, kubernetes: {nodes: 3}}", "vault.register")),
               HasSubstr("write `kubernetes: {nodes: 3}`"));
 }
@@ -154,11 +154,11 @@ TEST(TeamPlatform, InACellThatHasOursBesideTheirsOursIsNotTakenForTheirs) {
     return why_not_on(as_in_cell(platform, language::cell_stack(plan_of(stack, "postgres.append")).value()), plan);
   };
   EXPECT_EQ(in_cell("{postgres: 3}"), "");
-  EXPECT_THAT(in_cell("production"), testing::HasSubstr("nothing of theirs"));
+  EXPECT_THAT(in_cell("production"), testing::HasSubstr("no component of your platform"));
 }
 
-// A platform file with a MinIO that is recognised and an OpenBao that is not.
-class OpenBaoBesideMinio : public testing::Test {
+// A platform file with a MinIO that is recognised and a secrets server that is not.
+class UnknownServerBesideMinio : public testing::Test {
  protected:
   void SetUp() override {
     std::string pattern = (std::filesystem::temp_directory_path() / "chamber-platform-XXXXXX").string();
@@ -195,10 +195,10 @@ kind: StatefulSet
 metadata: {name: safe}
 spec:
   replicas: 3
-  selector: {matchLabels: {app.kubernetes.io/name: openbao}}
+  selector: {matchLabels: {app.kubernetes.io/name: safe}}
   template:
-    metadata: {labels: {app.kubernetes.io/name: openbao}}
-    spec: {containers: [{name: server, image: openbao}]}
+    metadata: {labels: {app.kubernetes.io/name: safe}}
+    spec: {containers: [{name: server, image: safe}]}
 )";
   }
   void TearDown() override { std::filesystem::remove_all(folder_); }
@@ -216,7 +216,7 @@ spec:
   std::filesystem::path folder_;
 };
 
-TEST_F(OpenBaoBesideMinio, TheBuiltInVaultIsNotKilledInItsPlace) {
+TEST_F(UnknownServerBesideMinio, TheBuiltInVaultIsNotKilledInItsPlace) {
   const TeamPlatform platform = platform_with("").value();
   EXPECT_THAT(why_not_on(platform, shipped("failover/vault-leader-killed")),
               testing::AllOf(testing::HasSubstr("about the built-in vault (the fault kill vault.leader)"),
@@ -224,7 +224,7 @@ TEST_F(OpenBaoBesideMinio, TheBuiltInVaultIsNotKilledInItsPlace) {
   EXPECT_EQ(why_not_on(platform, shipped("failover/objectstore-node-lost")), "") << "Vault only supports it";
 }
 
-TEST_F(OpenBaoBesideMinio, LoadsActionsChecksAndListsCountToo) {
+TEST_F(UnknownServerBesideMinio, LoadsActionsChecksAndListsCountToo) {
   using testing::HasSubstr;
   const TeamPlatform platform = platform_with("").value();
   const auto why = [&](const char* load, const char* more) {
@@ -244,7 +244,7 @@ TEST_F(OpenBaoBesideMinio, LoadsActionsChecksAndListsCountToo) {
   EXPECT_THAT(why_not_on(platform, plan), HasSubstr("built-in vault (the check roles_kept vault.leader)"));
 }
 
-TEST_F(OpenBaoBesideMinio, ThePlatformFileCanAskForABuiltInComponent) {
+TEST_F(UnknownServerBesideMinio, ThePlatformFileCanAskForABuiltInComponent) {
   const TeamPlatform asked = platform_with("test_built_in: [vault]\n").value();
   ASSERT_TRUE(remember(asked, folder_));
   const TeamPlatform platform = platform_in(folder_).value().value();  // as `run --in` reads it
