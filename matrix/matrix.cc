@@ -190,6 +190,8 @@ Shape<Matrix> matrix_shape() {
                 "The last match counts.")
       .optional("required", &Matrix::required, document::list_of(selector, "a list of cases", 0, kMostRules),
                 "Cases that a release requires; default: all.")
+      .optional("fit_platform", &Matrix::fit_platform, document::flag(),
+                "Excludes the scenarios that a platform file's components cannot run, which are otherwise not run.")
       .optional("run", &Matrix::run, run, "");
 }
 

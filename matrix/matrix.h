@@ -95,6 +95,7 @@ struct Matrix {
   std::optional<Sample> sample;
   std::vector<Priority> priorities;
   std::vector<Selector> required;
+  Located<bool> fit_platform{false};
   Running run;
 };
 

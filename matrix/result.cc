@@ -47,6 +47,13 @@ Shape<Facts> facts_shape() {
                                        .required("observed", &BudgetSeen::observed, any_number(), "")
                                        .required("unit", &BudgetSeen::unit, any_text(), "")
                                        .required("kept", &BudgetSeen::kept, flag(), "");
+  const Shape<Impact> impact =
+      Object<Impact>("an impact")
+          .required("faults", &Impact::faults, texts(), "")
+          .required("clients", &Impact::clients, texts(), "What the clients of each workload saw.")
+          .required("downtime", &Impact::downtime, texts(), "Empty: not measured.")
+          .required("data_lost", &Impact::data_lost, texts(), "Empty: not checked.")
+          .required("fixes", &Impact::fixes, texts(), "Warnings that can explain the downtime or the loss.");
   using F = Facts;
   return Object<F>("facts")
       .required("bring_up_s", &F::bring_up_s, amount(), "")
@@ -66,7 +73,8 @@ Shape<Facts> facts_shape() {
       .required("command", &F::command, any_text(), "Repeats the run.")
       .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
       .optional("not_enforced", &F::not_enforced, texts(),
-                "Each check that ran but does not count, with the reason and its finding.");
+                "Each check that ran but does not count, with the reason and its finding.")
+      .optional("impact", &F::impact, impact, "Only for a run on a platform file.");
 }
 
 const Shape<Attempt>& attempt_shape() {

@@ -43,6 +43,15 @@ struct BudgetSeen {
   bool kept = false;  // as its check says, which knows more than the two numbers
 };
 
+// What a run's faults did to a team's own platform, as lines for its owner.
+struct Impact {
+  std::vector<std::string> faults;     // "kill vault.leader"
+  std::vector<std::string> clients;    // one for each workload
+  std::vector<std::string> downtime;   // empty: not measured
+  std::vector<std::string> data_lost;  // empty: not checked
+  std::vector<std::string> fixes;      // warnings about the platform that can explain the downtime or the loss
+};
+
 // What one run of a case told about itself.
 struct Facts {
   double bring_up_s = 0;
@@ -60,6 +69,7 @@ struct Facts {
   std::string command;                          // repeats the run
   std::vector<std::string> known_defects = {};  // one line for each declared defect, with its outcome in this run
   std::vector<std::string> not_enforced = {};   // one line for each check that does not count, with reason and finding
+  std::optional<Impact> impact = {};            // only on a team's platform
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.

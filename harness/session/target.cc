@@ -37,12 +37,15 @@ Capabilities Target::machine() const {
 Result<void> Target::require_possible(const language::Plan& plan) const {
   std::string why_not = language::why_not_on(*substrate_, plan, language::standard_vocabulary());
   if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, machine()));
-  if (why_not.empty() && platform_) {
-    if (!foreseen_) foreseen_ = foresee(*platform_, servers::Surroundings::of_process());
-    why_not = why_not_on(*foreseen_, plan);
-  }
+  if (why_not.empty()) why_not = CHAMBER_TRY(why_not_on_platform(plan));
   if (why_not.empty()) return {};
   return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *plan.name, on_, why_not);
+}
+
+Result<std::string> Target::why_not_on_platform(const language::Plan& plan) const {
+  if (!platform_) return std::string();
+  if (!foreseen_) foreseen_ = foresee(*platform_, servers::Surroundings::of_process());
+  return why_not_on(*foreseen_, plan);
 }
 
 Result<void> Target::require_machine(const Stack& stack, const GivenServers& given) const {

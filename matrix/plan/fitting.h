@@ -16,7 +16,7 @@ namespace chamber::matrix {
 struct Fitted {
   std::string misfit;  // why it makes no sense there; empty when it does
   std::optional<std::string> cannot;
-  std::map<std::string, std::string> not_on;  // substrates that can't carry it, and why
+  std::map<std::string, std::string> not_on;  // substrates and platform files that cannot run it, and why
   std::string unbreakable;                    // why its promise can't be broken there; empty when it can
   std::vector<std::string> overrides;
   std::set<std::string> components;
@@ -31,9 +31,9 @@ struct Fitted {
 
 class Fitter {
  public:
-  // `with_broken`: also whether promises can be broken.
-  Fitter(const PlanSources& sources, bool with_broken)
-      : sources_(sources), reader_(sources.vocabulary), with_broken_(with_broken) {}
+  // `with_broken`: also whether promises can be broken. `platforms`: the platform files that scenarios must fit.
+  Fitter(const PlanSources& sources, bool with_broken, std::vector<std::string> platforms)
+      : sources_(sources), reader_(sources.vocabulary), with_broken_(with_broken), platforms_(std::move(platforms)) {}
 
   // Scenario files are read once. kInput when one is wrong by itself.
   [[nodiscard]] Result<Fitted> fitted(const std::string& environment, const std::string& configuration,
@@ -46,6 +46,7 @@ class Fitter {
   const PlanSources& sources_;
   const language::Reader reader_;
   const bool with_broken_;
+  const std::vector<std::string> platforms_;
   std::map<std::string, language::Scenario> scenarios_;
 };
 

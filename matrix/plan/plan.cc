@@ -40,7 +40,7 @@ class Planner {
   Planner(const Matrix& matrix, const PlanSources& sources)
       : matrix_(matrix),
         sources_(sources),
-        fitter_(sources, asks_for_broken(matrix)),
+        fitter_(sources, asks_for_broken(matrix), platforms_to_fit(matrix)),
         digests_(sources.catalogue, sources.vocabulary) {}
 
   Result<Plan> plan() {
@@ -87,6 +87,14 @@ class Planner {
   static bool asks_for_broken(const Matrix& matrix) {
     const auto& system = matrix.axes.system;
     return std::any_of(system.begin(), system.end(), [](const auto& value) { return *value == kBroken; });
+  }
+
+  static std::vector<std::string> platforms_to_fit(const Matrix& matrix) {
+    std::vector<std::string> files;
+    for (const Located<std::string>& value : matrix.axes.substrate) {
+      if (*matrix.fit_platform && names_platform(*value)) files.push_back(*value);
+    }
+    return files;
   }
 
   std::vector<Pattern> resolve_all(const std::vector<Selector>& selectors, Mistakes& mistakes) const {
@@ -154,7 +162,8 @@ class Planner {
       for (std::size_t s = 0; s < axes_[scenario_axis].values.size(); ++s) {
         const auto& not_on =
             fitted_.at({static_cast<int>(environment), static_cast<int>(configuration), static_cast<int>(s)}).not_on;
-        const auto why = not_on.find(find_substrate(substrate)->name);
+        auto why = not_on.find(find_substrate(substrate)->name);
+        if (why == not_on.end()) why = not_on.find(substrate);
         if (why != not_on.end()) mark(by_reason[fmt::format("not on {}: {}", substrate, why->second)], s);
       }
       for (auto& [reason, hit] : by_reason) {

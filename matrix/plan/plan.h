@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -78,6 +79,8 @@ struct PlanSources {
   const Environments& environments;
   const language::Catalogue& catalogue;
   const language::Vocabulary& vocabulary;
+  // Why the platform of that file cannot run a scenario; empty when it can. Needed for `fit_platform`.
+  std::function<Result<std::string>(const std::string& file, const language::Plan&)> why_not_on_platform = {};
 };
 
 // kInput with the position of each mistake: a value that there is not, a pattern that nothing fits.

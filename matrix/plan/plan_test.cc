@@ -76,7 +76,7 @@ class MatrixPlan : public testing::Test {
     EXPECT_TRUE(catalogue.ok());
     const auto read = read_matrix(matrix, "m.yaml");
     if (!read) return tl::unexpected(read.error());
-    return make_plan(*read, {*environments, *catalogue, vocabulary});
+    return make_plan(*read, {*environments, *catalogue, vocabulary, why_not_on_platform_});
   }
   Plan good(const std::string& matrix) {
     auto made = plan(matrix);
@@ -90,6 +90,7 @@ class MatrixPlan : public testing::Test {
   }
 
   std::filesystem::path folder_;
+  decltype(PlanSources::why_not_on_platform) why_not_on_platform_;
 };
 
 std::vector<std::string> ids(const Plan& plan) {
@@ -414,6 +415,27 @@ TEST_F(MatrixPlan, ATeamsPlatformMayBeInAFolderAndSlowerThanOurs) {
   const Case theirs = test(made, "as-written.minimal.deploy-p-yaml.complete.vault-killed");
   EXPECT_THAT(theirs.shares.value_or(""), testing::EndsWith("-deploy-p-yaml")) << "it names a folder";
   EXPECT_GT(theirs.limit_s, test(made, "as-written.minimal.kind.complete.vault-killed").limit_s);
+}
+
+constexpr const char* kOnPlatform =
+    "axes: {environment: [as-written], configuration: [minimal], scenario: ['*'], substrate: [kind, p.yaml]}\n";
+
+TEST_F(MatrixPlan, ExcludesWhatAPlatformCannotRunOnlyWhenAsked) {
+  why_not_on_platform_ = [](const std::string&, const language::Plan& scenario) -> Result<std::string> {
+    return std::string(*scenario.name == "vault-killed" ? "" : "it has no PostgreSQL");
+  };
+  EXPECT_EQ(good(std::string(kHead) + kOnPlatform).cases.size(), 6U);
+  const Plan made = good(std::string(kHead) + kOnPlatform + "fit_platform: true\n");
+  EXPECT_EQ(made.cases.size(), 4U);
+  EXPECT_THAT(ids(made), Contains("as-written.minimal.p-yaml.complete.vault-killed"));
+  EXPECT_THAT(because(made), HasSubstr("2 × not on p.yaml: it has no PostgreSQL"));
+}
+
+TEST_F(MatrixPlan, APlatformThatCannotBeReadIsAnErrorAndNoExclusion) {
+  why_not_on_platform_ = [](const std::string& file, const language::Plan&) -> Result<std::string> {
+    return fail(ErrorKind::kInput, "{}:2:3: wrong", file);
+  };
+  EXPECT_THAT(mistake(std::string(kHead) + kOnPlatform + "fit_platform: true\n"), HasSubstr("p.yaml:2:3: wrong"));
 }
 
 TEST_F(MatrixPlan, CanBeNarrowedAndRepeated) {

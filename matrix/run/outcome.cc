@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "harness/base/utf8.h"
+#include "matrix/run/impact.h"
 #include "matrix/run/violations.h"
 
 namespace chamber::matrix {
@@ -74,6 +75,7 @@ Facts facts_of(const nlohmann::json& result) {
     if (fault.at("end_s").is_null()) continue;
     facts.fault_s += std::max(0.0, fault.at("end_s").get<double>() - fault.at("start_s").get<double>());
   }
+  if (run.value("platform", nlohmann::json()).is_object()) facts.impact = impact_of(result);
   return facts;
 }
 

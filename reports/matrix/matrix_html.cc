@@ -4,12 +4,14 @@
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "harness/base/utf8.h"
 #include "reports/assets.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/format/html_page.h"
+#include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/run/html_parts.h"
 
@@ -77,7 +79,11 @@ std::string head(const MatrixResult& result) {
   for (const std::string& note : result.notes) {
     out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(note));
   }
-  out += "<dl class=\"facts\">\n";
+  return out;
+}
+
+std::string figures(const MatrixResult& result) {
+  std::string out = "<dl class=\"facts\">\n";
   out += html::fact("Cases", count_text(result.cases.size()), fmt::format("of {} axes", result.axes.size()));
   out += html::fact("Flakes", count_text(result.flakes()), "passed only on a retry");
   out +=
@@ -90,9 +96,9 @@ std::string head(const MatrixResult& result) {
   return out + "</dl>\n";
 }
 
-std::string link_of(const CaseResult& test) {
+std::string link_of(const CaseResult& test, const std::string& label) {
   const Attempt* const telling = test.telling();
-  const std::string id = escape_markup(test.id);
+  const std::string id = escape_markup(label);
   const std::string link = telling == nullptr ? "" : telling->link();
   if (link.empty()) return fmt::format("<code>{}</code>", id);
   return fmt::format("<a href=\"{}\"><code>{}</code></a>", escape_markup(link), id);
@@ -109,12 +115,32 @@ std::string group_html(const CauseGroup& group) {
   }
   out += "<p class=\"small soft\">";
   for (std::size_t i = 0; i < std::min(group.cases.size(), kCasesOfGroup); ++i) {
-    out += (i > 0 ? ", " : "") + link_of(*group.cases[i]);
+    out += (i > 0 ? ", " : "") + link_of(*group.cases[i], group.cases[i]->id);
   }
   if (group.cases.size() > kCasesOfGroup) {
     out += fmt::format(" and {} more", count_text(group.cases.size() - kCasesOfGroup));
   }
   return out + "</p></li>\n";
+}
+
+std::string impact_html(const MatrixResult& result) {
+  const std::vector<ImpactRow> rows = impact_rows(result);
+  if (rows.empty()) return "";
+  std::string out = "<h2>What failures do to your platform</h2>\n<div class=\"card scroll\"><table><thead><tr>";
+  for (const std::string_view column : kImpactColumns) out += fmt::format("<th scope=\"col\">{}</th>", column);
+  out += "</tr></thead><tbody>\n";
+  for (const ImpactRow& row : rows) {
+    std::string lead = fmt::format("{} <b class=\"{}\">{}</b>", link_of(*row.test, row.scenario),
+                                   style_of(row.test->status), to_string(row.test->status));
+    out += "<tr>";
+    for (const std::vector<std::string>& lines : row.columns) {
+      out += "<td class=\"small\">" + std::exchange(lead, "");
+      for (const std::string& line : lines) out += fmt::format("<div>{}</div>", escape_markup(line));
+      out += "</td>";
+    }
+    out += "</tr>\n";
+  }
+  return out + "</tbody></table></div>\n";
 }
 
 std::string causes(const std::vector<CauseGroup>& groups) {
@@ -230,7 +256,7 @@ std::string render_matrix_html(const MatrixResult& result) {
                   .script_sha256 = kMatrixScriptSha256,
                   .skip = "map-head",
                   .skip_text = "Skip to the cases",
-                  .body = head(result),
+                  .body = head(result) + impact_html(result) + figures(result),
                   .data = data_of(result)};
   page.body += causes(group_by_cause(result));
   page.body += notices_html(result);

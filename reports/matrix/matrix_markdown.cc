@@ -1,9 +1,12 @@
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
 
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
+#include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 
 namespace chamber {
@@ -17,6 +20,7 @@ constexpr std::size_t kMostInText = 20;
 constexpr std::size_t kMostCases = 5;  // named with a group
 constexpr std::size_t kMostFlakes = 20;
 constexpr std::size_t kMostNotices = 50;
+constexpr std::size_t kMostImpactRows = 50;
 
 std::string_view sign(Status status) {
   constexpr std::array<std::string_view, matrix::kStatuses> kSigns = {"✅", "❌", "❔", "💥", "➖", "🐞"};
@@ -61,6 +65,21 @@ std::string map_of(const MatrixResult& result) {
   return out + "\n";
 }
 
+std::string impact_markdown(const std::vector<ImpactRow>& rows) {
+  std::string out = fmt::format("\n| {} |\n|---|---|---|---|---|\n", fmt::join(kImpactColumns, " | "));
+  for (std::size_t i = 0; i < std::min(rows.size(), kMostImpactRows); ++i) {
+    const ImpactRow& row = rows[i];
+    out += fmt::format("| {} {}:", sign(row.test->status), escape_markdown(row.scenario));
+    for (const std::vector<std::string>& lines : row.columns) {
+      out += fmt::format(" {} |", escape_markdown(fmt::to_string(fmt::join(lines, "; "))));
+    }
+    out += "\n";
+  }
+  if (rows.size() > kMostImpactRows)
+    out += fmt::format("\n{} more are in the report.\n", rows.size() - kMostImpactRows);
+  return out;
+}
+
 std::string names_of(const std::vector<const CaseResult*>& cases) {
   std::string names;
   for (std::size_t i = 0; i < std::min(cases.size(), kMostCases); ++i) {
@@ -88,7 +107,8 @@ std::string render_matrix_markdown(const MatrixResult& result) {
                                 cases_text(result), seconds_text(result.wall_s));
   for (const std::string& note : result.notes) out += fmt::format("\n> {}\n", escape_markdown(note));
   if (result.of > 1) out += fmt::format("\nShard {} of {}.\n", result.shard, result.of);
-  out += map_of(result);
+  const std::vector<ImpactRow> impacts = impact_rows(result);
+  out += impacts.empty() ? map_of(result) : impact_markdown(impacts);
   const std::vector<CauseGroup> groups = group_by_cause(result);
   if (!groups.empty()) out += "\n| | Cases | Cause | Which |\n|---|---|---|---|\n";
   for (std::size_t i = 0; i < std::min(groups.size(), kMostInText); ++i) {

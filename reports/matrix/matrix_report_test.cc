@@ -28,6 +28,26 @@ std::size_t times(const std::string& text, const std::string& part) {
   return count;
 }
 
+TEST(MatrixReport, StartsWithWhatFailuresDidToAPlatform) {
+  MatrixResult result = test_matrix(2);
+  EXPECT_THAT(render_matrix_html(result), Not(HasSubstr("What clients saw")));
+  set_status(result.cases[1], Status::kFailed);
+  result.cases[0].attempts[0].facts.impact = {{"pause vault.leader"}, {"all succeeded"}, {}, {"none"}, {}};
+  result.cases[1].attempts[0].facts.impact = {{"kill vault.all"}, {"9 failed"}, {"4 s"}, {}, {"set <replicas>|3"}};
+  const auto read = matrix::matrix_result_from_json(matrix::to_json(result), "result.json");
+  ASSERT_TRUE(read.ok()) << read.error().message();
+
+  const std::string page = render_matrix_html(*read);
+  EXPECT_LT(page.find("kill vault.all"), page.find("pause vault.leader")) << "failures come first";
+  EXPECT_LT(page.find("pause vault.leader"), page.find("Failures by cause"));
+  EXPECT_THAT(page, HasSubstr("set &lt;replicas&gt;|3"));
+  const std::string summary = render_matrix_markdown(*read);
+  EXPECT_THAT(summary, HasSubstr("| Failure | What clients saw | Downtime | Data lost | What to change |"));
+  EXPECT_THAT(summary, HasSubstr("| all succeeded | not measured | none |"));
+  EXPECT_THAT(summary, HasSubstr("| 9 failed | 4 s | not checked |"));
+  EXPECT_THAT(summary, Not(HasSubstr(">|3")));
+}
+
 TEST(MatrixReport, GroupsByCauseFailuresFirst) {
   const MatrixResult result = test_mixed_matrix();
   const auto groups = group_by_cause(result);

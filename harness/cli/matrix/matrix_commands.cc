@@ -72,7 +72,16 @@ Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const auto read = CHAMBER_TRY(matrix::read_matrix(text, file.string()));
-  return matrix::make_plan(read, {environments, catalogue, vocabulary});
+  Targets targets;
+  const auto why_not = [&](const std::string& platform, const language::Plan& scenario) {
+    return why_not_on_platform(platform, scenario, targets);
+  };
+  matrix::Plan plan = CHAMBER_TRY(matrix::make_plan(read, {environments, catalogue, vocabulary, why_not}));
+  if (plan.cases.empty() && !targets.empty()) {
+    return fail(ErrorKind::kInput, "no scenario of {0} fits {1}; `chamber doctor --on {1} --no-cluster` says why",
+                plan.matrix, targets.begin()->first);
+  }
+  return plan;
 }
 
 Result<matrix::Plan> plan_of(const MatrixOptions& options) {

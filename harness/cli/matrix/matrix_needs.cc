@@ -59,6 +59,17 @@ std::optional<std::string> why_not_here(const matrix::Case& test, const language
   return message.substr(0, message.find('\n'));
 }
 
+Result<std::string> why_not_on_platform(const std::string& file, const language::Plan& plan, Targets& targets) {
+  if (!targets.contains(file)) {
+    std::error_code error;
+    if (!std::filesystem::exists(file, error)) {
+      return fail(ErrorKind::kInput, "{} does not exist; `chamber init --from .` in your repository writes one", file);
+    }
+    targets.emplace(file, CHAMBER_TRY(Target::parse(file)));
+  }
+  return targets.at(file).why_not_on_platform(plan);
+}
+
 Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const language::Catalogue& catalogue) {
   const auto known = CHAMBER_TRY(servers::Catalogue::open());
   std::set<std::string> servers;

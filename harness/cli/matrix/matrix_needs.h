@@ -19,6 +19,10 @@ using Targets = std::map<std::string, Target>;
 [[nodiscard]] std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
                                                       const CommonOptions& common, Targets& targets);
 
+// Why the platform of `file` cannot run the plan; empty when it can. kInput when the file is missing or wrong.
+[[nodiscard]] Result<std::string> why_not_on_platform(const std::string& file, const language::Plan& plan,
+                                                      Targets& targets);
+
 // The optional servers and the specific versions that the plan's local cases need. Cases on Kubernetes use images.
 [[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,
                                                           const language::Catalogue& catalogue);
