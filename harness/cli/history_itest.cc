@@ -45,7 +45,7 @@ TEST_F(HistoryFileTest, JepsensHistoryIsJudgedAsItIs) {
   for (const fs::path& given : {file, root_ / "store/latest"}) {
     const Ended ended = chamber({"check", given});
     EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
-    EXPECT_THAT(ended.err, HasSubstr("judged as register"));
+    EXPECT_THAT(ended.err, HasSubstr("checked as register"));
   }
   EXPECT_EQ(chamber({"check", file, "--model", "cas-register"}).code, 0);
   const Ended began =
@@ -86,7 +86,7 @@ TEST_F(HistoryFileTest, WrongInputIsExplained) {
   };
   const fs::path queue =
       write("queue.edn", "{:type :invoke, :f :enqueue, :value 1}\n{:type :ok, :f :enqueue, :value 1}");
-  expect_input_error({"check", queue}, "say by which --model");
+  expect_input_error({"check", queue}, "choose a model with --model");
   expect_input_error({"check", root_ / "home"}, "history.bin");
   expect_input_error({"check", file, "--model", "stack"}, "unknown model 'stack'");
   expect_input_error({"check", file, "--model", "list-append", "--level", "perfect"}, "unknown isolation level");

@@ -314,7 +314,7 @@ TEST_F(KindCells, SaysWhatIsMissing) {
   EXPECT_THAT(folders(), IsEmpty());
   const Ended nowhere = chamber({"up", "minimal", "--on", "mars"});
   EXPECT_EQ(nowhere.code, 2);
-  EXPECT_THAT(nowhere.err, HasSubstr("right would be local, kind or a platform file"));
+  EXPECT_THAT(nowhere.err, HasSubstr("use local, kind or a platform file"));
 }
 
 TEST_F(KindCells, SaysThatDockerIsNotForThisUser) {
