@@ -1,6 +1,7 @@
 #include "harness/cell/found.h"
 
 #include "harness/document/json_value.h"
+#include "harness/document/scalars.h"
 
 namespace chamber {
 
@@ -84,7 +85,7 @@ const Shape<FoundComponent>& found_shape() {
           .optional("process", &F::process, any_text(), "")
           .optional("selector", &F::selector, any_text(), "")
           .optional("why_untested", &F::why_untested, any_text(), "")
-          .optional("traits", &F::traits, document::map_of(any_text(), any_text(), "a map of traits"), "");
+          .optional("traits", &F::traits, document::map_of(document::text(), any_text(), "a map of traits"), "");
   return shape;
 }
 
