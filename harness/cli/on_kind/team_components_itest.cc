@@ -44,6 +44,7 @@ class TeamComponents : public KindCells {
         {"${POSTGRES_IMAGE}", postgres.image},
         {"${POSTGRES_BIN}", fs::path(postgres.programs.at("postgres")).parent_path().string()},
         {"${POSTGRES_NODES}", std::to_string(postgres_nodes)},
+        {"${VAULT_IMAGE}", images_.servers.at("vault").image},
         {"${MINIO_IMAGE}", images_.servers.at("minio").image},
         {"${STANDIN_IMAGE}", images_.servers.at("standin").image}};
     std::string text = text_of("harness/cli/on_kind/" + name + "_of_others.yaml");
@@ -79,7 +80,7 @@ class TeamComponents : public KindCells {
 TEST_F(TeamComponents, APatroniClusterIsFoundAndFailsOver) {
   write_manifests("postgres", 2);
   // The scenario is written for three nodes.
-  const Ended run = run_on("  - manifests: postgres.yaml\n", {"postgres-primary-host-lost"});
+  const Ended run = run_on("  - {manifests: postgres.yaml, namespace: database}\n", {"postgres-primary-host-lost"});
   if (starved(run)) CHAMBER_LACKS(run.out);
   ASSERT_EQ(run.code, 0) << run.err << run.out;
   const json record = json_of(only_folder() / "run.json");
@@ -135,6 +136,41 @@ TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLoses
   EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("identity-")));
   EXPECT_THAT(passed_checks(), IsSupersetOf({"availability identity.token", "outage identity.token", "faults proved",
                                              "nodes recovered"}));
+}
+
+TEST_F(TeamComponents, APlainPostgresIsKilledAndComesBack) {
+  write_manifests("small_postgres");
+  const Ended run = run_on("  - {manifests: small_postgres.yaml, namespace: shop}\n", {"postgres-killed-and-back"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(origins_of(record, "postgres"), ElementsAre("the PostgreSQL image: 1 nodes"));
+  EXPECT_EQ(record.at("stack").at("components"), json({{"postgres", 1}}));
+  EXPECT_THAT(text_of(only_folder() / "platform.json"), testing::Not(HasSubstr("test-only-password")));
+  EXPECT_THAT(passed_checks(),
+              IsSupersetOf({"no_lost_acks postgres.append", "outage postgres.append", "faults proved"}));
+}
+
+TEST_F(TeamComponents, AVaultWithFileStorageAndAStandaloneMinioAreKilledAndComeBack) {
+  write_manifests("small_stores");
+  const std::string scenario = write("both-killed.yaml", R"(name: both-killed
+about: Vault and MinIO come back with their data.
+stack: {vault: 1, objectstore: 1}
+load:
+  - {workload: vault.register, rate: 20/s, keys: 5, timeout: 2s}
+  - {workload: objectstore.put_get, rate: 20/s, keys: 5, timeout: 2s}
+faults: [{at: 4s, do: kill, target: [vault.all, objectstore.all], for: 2s}]
+duration: 24s
+checks: [{no_lost_acks: vault.register}, {no_lost_acks: objectstore.put_get}]
+)");
+  const Ended run = run_on("  - {manifests: small_stores.yaml, namespace: home}\n", {scenario});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(origins_of(record, "vault"), ElementsAre("the Vault image: 1 nodes"));
+  EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("the MinIO image: 1 nodes"));
+  EXPECT_THAT(passed_checks(), IsSupersetOf({"no_lost_acks vault.register", "no_lost_acks objectstore.put_get",
+                                             "faults proved", "nodes recovered"}));
 }
 
 }  // namespace
