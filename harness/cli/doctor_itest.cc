@@ -125,7 +125,7 @@ TEST_F(MachineTest, DoctorDoesNotCallUnusableThingsOk) {
 
 TEST_F(MachineTest, ASigkillLeavesNoCgroup) {
   if (const auto possible = memory_groups_possible(); !possible) CHAMBER_LACKS(possible.error().message());
-  const Process run = start({"run", one_vault("{at: 1s, do: limit_memory, target: vault-0, for: 2s}")});
+  const Process run = start({"run", "--verbose", one_vault("{at: 1s, do: limit_memory, target: vault-0, for: 2s}")});
   wait_for_words(run, "vault: start");
   const std::string prefix = "chamber-" + only_folder().filename().string();
   const auto cgroups = [&] {
