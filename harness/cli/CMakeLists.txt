@@ -37,3 +37,4 @@ set_tests_properties(selftest.quick PROPERTIES LABELS scenario TIMEOUT 600 RUN_S
 target_compile_definitions(chamber_cli_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>")
 add_dependencies(chamber_cli_itests chamber)
 add_subdirectory(on_kind)
+add_subdirectory(platforms)

@@ -228,6 +228,26 @@ void add_chaos_commands(CLI::App& app, Arguments& a) {
   add_verbose(replay, a);
 }
 
+void add_doctor_command(CLI::App& app, Arguments& a) {
+  CLI::App* const doctor = app.add_subcommand("doctor", "Check that this machine can run chamber");
+  CLI::Option* const on =
+      doctor->add_option("--on", a.doctor.on, "Show what chamber detects in the platform of this file instead")
+          ->type_name("FILE");
+  doctor->add_flag("--no-cluster", a.doctor.no_cluster, "With --on: only render the platform, without Docker")
+      ->needs(on);
+}
+
+void add_init_command(CLI::App& app, Arguments& a) {
+  CLI::App* const init = app.add_subcommand("init", "Create a .chamber project directory for your own scenarios");
+  init->add_option("--ci", a.init.ci, "Also create a CI job: github or gitlab")->type_name("CI");
+  CLI::Option* const from =
+      init->add_option("--from", a.init.from, "Find your platform in this repository, and write its platform file")
+          ->type_name("FOLDER");
+  init->add_option("--charts", a.init.charts, "With --from: a directory with local copies of remote charts")
+      ->type_name("FOLDER")
+      ->needs(from);
+}
+
 }  // namespace
 
 void add_commands(CLI::App& app, Arguments& a) {
@@ -288,9 +308,7 @@ void add_commands(CLI::App& app, Arguments& a) {
   selftest->add_option("--jobs", a.selftest.jobs, "The number of parallel cells")->check(CLI::Range(1, 16));
   selftest->add_option("--out", a.selftest.out, "Keep the runs that went wrong in this directory")->type_name("FOLDER");
   for (const char* const other : {"--list", "--breakages", "--quick", "--healthy", "--out"}) mutants->excludes(other);
-  app.add_subcommand("doctor", "Check that this machine can run chamber")
-      ->add_option("--on", a.doctor_on, "Show what chamber detects in the platform of this file instead")
-      ->type_name("FILE");
+  add_doctor_command(app, a);
   CLI::App* const servers = app.add_subcommand("servers", "List the server binaries that cells use");
   CLI::App* const get = servers->add_subcommand("get", "Download or build server binaries");
   get->add_option("name", a.servers_get.names, "The servers (default: all missing ones)")->type_name("SERVER");
@@ -317,9 +335,7 @@ void add_commands(CLI::App& app, Arguments& a) {
           "--schema", a.describe.schema,
           "Print a JSON Schema instead: scenario, part, matrix, environments, gate, result, matrix-result, gate-result")
       ->type_name("SCHEMA");
-  app.add_subcommand("init", "Create a .chamber project directory for your own scenarios")
-      ->add_option("--ci", a.init.ci, "Also create a CI job: github or gitlab")
-      ->type_name("CI");
+  add_init_command(app, a);
   CLI::App* const fresh = app.add_subcommand("new", "Create a scenario from an existing one");
   fresh->add_option("name", a.name, "NAME, FAMILY/NAME, or the path of a new .yaml file")
       ->type_name("NAME")

@@ -27,7 +27,7 @@ struct Arguments {
   GateOptions gate;
   ResultsOptions results;
   SelftestCommandOptions selftest;
-  std::string doctor_on;
+  DoctorOptions doctor;
   std::string cell;
   std::string node;
   std::vector<std::string> cells;

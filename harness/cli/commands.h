@@ -88,8 +88,11 @@ int mutants_command(const SelftestCommandOptions& options);
 // Prints the objects, without the values of secrets.
 int render_command(const std::string& on, const std::string& stack);
 
-// `on`: a platform file, which is then put into a cluster and looked at; empty: the machine.
-int doctor_command(const CommonOptions& options, const std::string& on);
+struct DoctorOptions {
+  std::string on;           // a platform file to examine; empty: the machine
+  bool no_cluster = false;  // only render it
+};
+int doctor_command(const CommonOptions& options, const DoctorOptions& doctor);
 int servers_command(const CommonOptions& options);
 struct ServersGetOptions {
   CommonOptions common = {};
@@ -113,7 +116,9 @@ int describe_command(const DescribeOptions& options);
 // Writes a new scenario that says what another says: NAME or FAMILY/NAME in the catalogue, or a path to a .yaml file.
 int new_command(const std::string& name, const std::string& from);
 struct InitOptions {
-  std::string ci;  // github, gitlab or nothing
+  std::string ci;                     // github, gitlab or nothing
+  std::filesystem::path from = {};    // a repository in which to find the platform
+  std::filesystem::path charts = {};  // a directory with local copies of its charts
 };
 // Begins a team's own folder, .chamber, in the current one.
 int init_command(const InitOptions& options);

@@ -165,8 +165,8 @@ const char* label_of(Health health) {
 
 }  // namespace
 
-int doctor_command(const CommonOptions& options, const std::string& on) {
-  if (!on.empty()) return doctor_of_platform(options, on);
+int doctor_command(const CommonOptions& options, const DoctorOptions& doctor) {
+  if (!doctor.on.empty()) return doctor_of_platform(options, doctor);
   std::vector<Diagnosis> findings{try_namespaces(options),
                                   look_at_rights(),
                                   try_tap(),

@@ -1,13 +1,15 @@
 #include "harness/cli/doctor_of_platform.h"
 
+#include <fmt/ranges.h>
+
 #include <cstdio>
 #include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/commands.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
@@ -21,19 +23,28 @@ namespace {
 
 using nlohmann::json;
 
-// Scenarios by why they can't be run there; under "" those that can.
-Result<std::map<std::string, std::vector<std::string>>> by_reason(const Target& target, const TeamPlatform& platform) {
-  std::map<std::string, std::vector<std::string>> all;
+struct Prospects {
+  std::map<std::string, std::vector<std::string>> by_reason;  // why they cannot run; under "" those that can
+  bool tests_platform = false;
+};
+
+Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
+  platform.whole = true;  // promise nothing on what may or may not come
+  Prospects all;
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Reader reader(vocabulary);
   for (const language::CatalogueEntry& entry : catalogue.entries()) {
     const std::string name = fmt::format("{}/{}", entry.family, entry.name);
     const auto plan = language::make_plan(CHAMBER_TRY(catalogue.request(name)), reader);
-    if (!plan) continue;  // another command says what is wrong with it
+    if (!plan) {
+      all.by_reason["the scenario is invalid; `chamber describe` says why"].push_back(entry.name);
+      continue;
+    }
     std::string why_not = language::why_not_on(target.substrate(), *plan, vocabulary);
     if (why_not.empty()) why_not = why_not_on(platform, *plan);
-    all[why_not].push_back(*plan->name);
+    if (why_not.empty() && !tested_by(platform, *plan).empty()) all.tests_platform = true;
+    all.by_reason[why_not].push_back(*plan->name);
   }
   return all;
 }
@@ -44,55 +55,96 @@ json clues_json(const std::vector<Clue>& clues) {
   return list;
 }
 
-void say(const char* what, const std::vector<Clue>& clues) {
-  for (const Clue& clue : clues) {
-    std::fputs(fmt::format("{:5} {}\n      seen in {}\n", what, clue.fact, clue.seen_in).c_str(), stdout);
-  }
-}
-
-Result<int> look(const CommonOptions& options, const std::string& on) {
-  const Target target = CHAMBER_TRY(Target::parse(on));
-  if (!target.platform()) return fail(ErrorKind::kInput, "doctor --on takes a platform file (NAME.yaml)");
-  Progress progress(options.json ? ProgressStyle::kQuiet : default_progress_style());
-  auto cell =
-      CHAMBER_TRY(target.start_cell({.folder = new_run_path(options.runs, "doctor"), .keep_visible = {}}, Stack{},
-                                    options.servers, [&](const json& event) { progress.event(event); }));
-  const TeamPlatform platform = *cell->platform();
-  const std::filesystem::path folder = cell->folder().path();
-  CHAMBER_CHECK(cell->close());
-  std::error_code ignored;  // a folder that stays is shown by `chamber cells`, and hurts nobody
-  std::filesystem::remove_all(folder, ignored);
+std::vector<Clue> found_in(const TeamPlatform& platform) {
   std::vector<Clue> found;
   for (const FoundComponent& component : platform.components) {
     found.insert(found.end(), component.clues.begin(), component.clues.end());
   }
-  const auto scenarios = CHAMBER_TRY(by_reason(target, platform));
-  if (options.json) {
-    const json all{{"found", clues_json(found)}, {"remarks", clues_json(platform.remarks)}, {"scenarios", scenarios}};
-    std::puts(all.dump(2).c_str());
-    return 0;
+  return found;
+}
+
+void print_diagnosis_json(const TeamPlatform& platform, const Prospects& prospects, const json& errors) {
+  json components = json::array();
+  for (const FoundComponent& one : platform.components) {
+    components.push_back({{"component", one.component},
+                          {"made_by", one.made_by},
+                          {"nodes", one.pods.size()},
+                          {"testable", one.replaces_ours}});
   }
-  say("found", found);
-  say("MEND", platform.remarks);
+  const json all{{"errors", errors},
+                 {"components", components},
+                 {"found", clues_json(found_in(platform))},
+                 {"changes", clues_json(platform.changes)},
+                 {"remarks", clues_json(platform.remarks)},
+                 {"complete", platform.whole},
+                 {"scenarios", prospects.by_reason}};
+  std::puts(all.dump(2, ' ', false, json::error_handler_t::replace).c_str());
+}
+
+void print_clues(const char* label, const std::vector<Clue>& clues) {
+  for (const Clue& clue : clues) std::puts(fmt::format("{:8} {} ({})", label, clue.fact, clue.seen_in).c_str());
+}
+
+void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects) {
+  print_clues("found", found_in(platform));
+  print_clues("changed", platform.changes);
+  print_clues("warning", platform.remarks);
   for (const FoundComponent& component : platform.components) {
     if (component.why_slower.empty()) continue;
-    std::fputs(fmt::format("times of scenarios with their {} are {:.1f} times as long: {}\n", component.component,
-                           component.slower, component.why_slower)
-                   .c_str(),
-               stdout);
+    std::puts(fmt::format("scenarios with your {} take {:.1f} times as long: {}", component.component, component.slower,
+                          component.why_slower)
+                  .c_str());
   }
-  for (const auto& [why_not, names] : scenarios) {
-    const std::string title = why_not.empty() ? "can be run" : "not run: " + why_not;
-    std::fputs(fmt::format("{}: {}\n", title, fmt::join(names, ", ")).c_str(), stdout);
+  std::puts("");
+  for (const auto& [why_not, names] : prospects.by_reason) {
+    if (!why_not.empty()) std::puts(fmt::format("not run: {}: {}", why_not, fmt::join(names, ", ")).c_str());
   }
-  return 0;
+  if (const auto can = prospects.by_reason.find(""); can != prospects.by_reason.end()) {
+    std::puts(fmt::format("\ncan be run: {}", fmt::join(can->second, ", ")).c_str());
+  }
+}
+
+Result<TeamPlatform> installed_platform(const Target& target, const CommonOptions& options) {
+  Progress progress(options.json ? ProgressStyle::kQuiet : default_progress_style());
+  auto cell =
+      CHAMBER_TRY(target.start_cell({.folder = new_run_path(options.runs, "doctor"), .keep_visible = {}}, Stack{},
+                                    options.servers, [&](const json& event) { progress.event(event); }));
+  TeamPlatform platform = *cell->platform();
+  const std::filesystem::path folder = cell->folder().path();
+  CHAMBER_CHECK(cell->close());
+  std::error_code ignored;  // `chamber cells` shows a directory that stays
+  std::filesystem::remove_all(folder, ignored);
+  return platform;
+}
+
+// Fills in its results as far as it gets.
+Result<void> examine_platform(const CommonOptions& options, const DoctorOptions& doctor, TeamPlatform& platform,
+                              Prospects& prospects) {
+  const Target target = CHAMBER_TRY(Target::parse(doctor.on));
+  if (!target.platform()) return fail(ErrorKind::kInput, "doctor --on takes a platform file (NAME.yaml)");
+  platform = CHAMBER_TRY(doctor.no_cluster ? foresee(*target.platform(), servers::Surroundings::of_process())
+                                           : installed_platform(target, options));
+  CHAMBER_CHECK(require_component(platform));
+  if (!platform.components.empty()) prospects = CHAMBER_TRY(prospects_on(target, platform));
+  if (prospects.tests_platform) return {};
+  return fail(ErrorKind::kHarness, "no scenario tests a component of {}; {}", doctor.on,
+              platform.whole ? "the reasons say what to change"
+                             : "more may be found in a cluster, so run this without --no-cluster");
 }
 
 }  // namespace
 
-int doctor_of_platform(const CommonOptions& options, const std::string& on) {
-  const auto code = look(options, on);
-  return code ? *code : report_error(code.error());
+int doctor_of_platform(const CommonOptions& options, const DoctorOptions& doctor) {
+  TeamPlatform platform;
+  Prospects prospects;
+  const Result<void> examined = examine_platform(options, doctor, platform, prospects);
+  if (options.json) {
+    print_diagnosis_json(platform, prospects, examined ? json::array() : json::array({examined.error().message()}));
+  } else if (!platform.file.empty()) {
+    print_diagnosis(platform, prospects);
+  }
+  std::fflush(stdout);
+  return examined ? 0 : report_error(examined.error());
 }
 
 }  // namespace chamber

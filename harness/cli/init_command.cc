@@ -3,10 +3,14 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "fixtures/kubernetes/sources/survey/survey.h"
+#include "fixtures/registry/registry.h"
 #include "harness/base/home.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/new_command.h"
 #include "harness/document/parse.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/platform/render_tools.h"
 #include "scenarios/language/project.h"
 
 namespace chamber {
@@ -64,12 +68,47 @@ Result<fs::path> folder_to_begin() {
   return folder;
 }
 
+// An existing platform file is replaced only if it is still the template.
+Result<void> init_platform(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
+  if (!options.charts.empty() && !fs::is_directory(options.charts)) {
+    return fail(ErrorKind::kInput, "--charts: {} is not a directory", options.charts.string());
+  }
+  const auto tools = CHAMBER_TRY(RenderTools::open(servers::Surroundings::of_process()));
+  kubernetes::Renderer& renderer = tools->renderer();
+  if (!options.charts.empty())
+    renderer.settings.charts[kubernetes::RenderSettings::kAnyChart] = fs::absolute(options.charts);
+  const auto survey = kubernetes::survey_repository(options.from, known_components().recognisers, renderer);
+  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
+  if (!survey) return tl::unexpected(survey.error());
+  for (const std::string& line : survey->taken) say("taken     " + line + "\n");
+  for (const std::string& line : survey->left_out) say("left out  " + line + "\n");
+  for (const std::string& line : survey->warnings) say("warning   " + line + "\n");
+  const fs::path file = folder / "platform.yaml";
+  const std::string text = kubernetes::platform_text(*survey, folder, options.charts);
+  const auto body_of = [](const fs::path& path) {
+    const std::string whole = document::read_text(path).value_or("");
+    return whole.starts_with(kSchemaComment) ? whole.substr(whole.find('\n') + 1) : whole;
+  };
+  std::error_code error;
+  if (fs::exists(file, error) && body_of(file) != body_of(ready / "platform.yaml")) {
+    say(fmt::format("\n{} exists and was not changed. A new one would be:\n\n{}", shown(file), text));
+    return {};
+  }
+  fs::remove(file, error);
+  say("\n");
+  CHAMBER_CHECK(write_new(file, schema_line(file, "platform.json") + text));
+  say(fmt::format("Next: chamber doctor --on {} --no-cluster\n", shown(file)));
+  return {};
+}
+
 Result<void> init(const InitOptions& options) {
   if (!options.ci.empty() && options.ci != "github" && options.ci != "gitlab") {
     return fail(ErrorKind::kInput, "--ci is '{}'; use github or gitlab", options.ci);
   }
   const fs::path ready = home_folder() / "ci/init";
   const fs::path folder = CHAMBER_TRY(folder_to_begin());
+  if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, ready, folder));
+  if (!options.from.empty() && options.ci.empty()) return {};
   for (const char* const file : {"scenarios/ours/vault-leader-killed.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
     CHAMBER_CHECK(copy_new(ready / file, folder / file));

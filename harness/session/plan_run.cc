@@ -62,6 +62,10 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
   }
   for (const auto& fact : record.found) progress.detail(fmt::format("found: {} ({})", fact.text, fact.seen_in));
   for (const auto& fact : record.remarks) progress.line(fmt::format("warning: {} ({})", fact.text, fact.seen_in));
+  for (const auto& change : facts_of(platform.changes)) {
+    progress.line(fmt::format("changed: {} ({})", change.text, change.seen_in));
+    record.remarks.push_back({"changed for the test: " + change.text, change.seen_in});
+  }
   if (const std::string why_not = why_not_on(platform, run.plan); !why_not.empty()) {
     return fail(ErrorKind::kHarness, "not run: {} can't be run on {} as it is written: {}", *run.plan.name,
                 platform.file, why_not);

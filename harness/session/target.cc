@@ -34,6 +34,12 @@ Capabilities Target::machine() const {
   return machine_capabilities(*driver_);
 }
 
+Result<void> Target::require_platform() const {
+  if (!platform_) return {};
+  if (!foreseen_) foreseen_ = CHAMBER_TRY(foresee(*platform_, servers::Surroundings::of_process()));
+  return require_component(*foreseen_);
+}
+
 Result<void> Target::require_possible(const language::Plan& plan) const {
   std::string why_not = language::why_not_on(*substrate_, plan, language::standard_vocabulary());
   if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, machine()));
@@ -44,7 +50,7 @@ Result<void> Target::require_possible(const language::Plan& plan) const {
 
 Result<std::string> Target::why_not_on_platform(const language::Plan& plan) const {
   if (!platform_) return std::string();
-  if (!foreseen_) foreseen_ = foresee(*platform_, servers::Surroundings::of_process());
+  CHAMBER_CHECK(require_platform());
   return why_not_on(*foreseen_, plan);
 }
 
@@ -54,6 +60,7 @@ Result<void> Target::require_machine(const Stack& stack, const GivenServers& giv
 
 Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, const Stack& stack,
                                                       const GivenServers& given, const CellEvent& on_event) const {
+  CHAMBER_CHECK(require_platform());
   CHAMBER_CHECK(require_machine(stack, given));
   return driver_->start(request, settled(definitions(), stack, substrate_->has(Capability::kPods)), platform_,
                         on_event);

@@ -41,6 +41,8 @@ class Target {
 
  private:
   Target(std::string on, const SubstrateLimits& substrate);
+  // kInput when the platform's sources do not render, or deploy no known component.
+  Result<void> require_platform() const;
 
   std::string on_;
   const SubstrateLimits* substrate_;

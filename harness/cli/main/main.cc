@@ -108,7 +108,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return selftest_command(a.selftest);
   }
   if (name == "render") return chamber::render_command(a.up.on, a.up.stack);
-  if (name == "doctor") return doctor_command(a.common, a.doctor_on);
+  if (name == "doctor") return doctor_command(a.common, a.doctor);
   if (name == "servers") {
     a.servers_get.common = a.common;
     return app.get_subcommand("servers")->get_subcommands().empty() ? servers_command(a.common)

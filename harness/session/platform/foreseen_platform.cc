@@ -1,116 +1,115 @@
 #include "harness/session/platform/foreseen_platform.h"
 
-#include <sys/mman.h>
+#include <fmt/ranges.h>
 
-#include <csignal>
+#include <set>
 
-#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
-#include "fixtures/kubernetes/sources/source_home.h"
+#include "fixtures/kubernetes/discovery/remarks.h"
 #include "fixtures/registry/registry.h"
-#include "fixtures/servers/cache.h"
-#include "harness/base/fd.h"
-#include "harness/base/log.h"
-#include "harness/base/random.h"
-#include "harness/document/parse.h"
-#include "harness/process/process.h"
+#include "harness/session/client/cell_client.h"
+#include "harness/session/platform/render_tools.h"
 
 namespace chamber {
 namespace {
 
-namespace fs = std::filesystem;
-
-constexpr Duration kRendering = std::chrono::seconds(30);
-
-Result<std::string> printed_by(const kubernetes::Command& command, const servers::Surroundings& surroundings,
-                               const fs::path& home) {
-  CHAMBER_CHECK(kubernetes::make_source_home(home, surroundings.home(), "/dev/null"));
-  const auto program = surroundings.find_program(command.arguments.front());
-  if (!program) return fail(ErrorKind::kUnavailable, "there is no {}", command.arguments.front());
-  const Fd output(memfd_create("chamber-manifests", MFD_CLOEXEC));
-  if (!output.valid()) return fail_errno(errno, "memfd_create");
-  SpawnOptions options;
-  options.arguments = command.arguments;
-  options.arguments.front() = program->string();
-  options.environment = kubernetes::environment_for(surroundings.environment, home, "/dev/null");
-  options.working_directory = command.folder;
-  options.standard_output = output.get();
-  options.die_with_parent = true;
-  const Process process = CHAMBER_TRY(Process::spawn(options));
-  const auto ended = process.wait(Deadline::in(kRendering));
-  if (!ended) CHAMBER_CHECK(process.signal(SIGKILL));
-  if (!ended || !ended->success()) return fail(ErrorKind::kUnavailable, "{} failed", command.arguments.front());
-  return document::read_text(fmt::format("/proc/self/fd/{}", output.get()), kubernetes::kManifestLimits);
+// `first` and then `clues`, each once.
+void put_before(std::vector<Clue> first, std::vector<Clue>& clues) {
+  first.insert(first.end(), clues.begin(), clues.end());
+  std::set<std::pair<std::string, std::string>> seen;
+  std::erase_if(first, [&](const Clue& clue) { return !seen.emplace(clue.fact, clue.seen_in).second; });
+  clues = std::move(first);
 }
 
-Result<std::string> manifests_of(const kubernetes::SourceEntry& source, const kubernetes::PlatformFile& platform,
-                                 const kind::ImageCatalogue& images, servers::Surroundings surroundings) {
-  if (!images.kubectl.empty()) surroundings.environment["PATH"] += ":" + images.kubectl.parent_path().string();
-  const fs::path partial = surroundings.cache.empty() ? fs::temp_directory_path() : surroundings.cache / "partial";
-  const fs::path home = partial / ("home-" + random_hex(8));
-  const auto output_of = [&](const kubernetes::Command& command) { return printed_by(command, surroundings, home); };
-  Result<std::string> printed = make_source(source, folder_of(platform))->render({images.kubernetes, output_of});
-  CHAMBER_CHECK(servers::remove_tree(home));
-  return printed;
-}
-
-void add_source(const kubernetes::SourceEntry& source, const kubernetes::PlatformFile& platform,
-                const kind::ImageCatalogue& images, const servers::Surroundings& surroundings,
-                kubernetes::Forecast& forecast) {
-  const Result<void> added = [&]() -> Result<void> {
-    return forecast.add(CHAMBER_TRY(manifests_of(source, platform, images, surroundings)), source.name_space);
-  }();
-  if (added) return;
-  log::debug("{} is not foreseen: {}", source.describe(), added.error().message());
-  forecast.whole = false;
-}
-
-kubernetes::Forecast forecast_of(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
-  // Problems with the images are reported when the cluster is created.
-  const kind::NodeChoice node = kind::choose_node("", surroundings).value_or(kind::NodeChoice{});
-  kind::ImageCatalogue images = node.built.value_or(kind::ImageCatalogue{});
-  images.kubernetes = node.kubernetes;
-  kubernetes::Forecast forecast{known_components().recognisers};
-  for (const auto& source : platform.sources) add_source(*source, platform, images, surroundings, forecast);
-  return forecast;
-}
-
-}  // namespace
-
-std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
-                                         const kubernetes::PlatformFile& platform, const kind::ImageCatalogue& images,
-                                         const servers::Surroundings& surroundings) {
-  kubernetes::Forecast forecast{known_components().recognisers};
-  add_source(source, platform, images, surroundings, forecast);
-  try {
-    return kubernetes::images_of(forecast.inventory);
-  } catch (const nlohmann::json::exception& problem) {  // installing it reports the mistake
-    log::debug("the images of {} are not foreseen: {}", source.describe(), problem.what());
-    return {};
+void add_origins(std::vector<Clue>& clues, const kubernetes::Forecast& forecast) {
+  for (Clue& clue : clues) {
+    const auto origin = forecast.origins.find(clue.seen_in);
+    if (origin != forecast.origins.end()) clue.seen_in += ", " + origin->second;
   }
 }
 
-TeamPlatform foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
-  const kubernetes::Forecast forecast = forecast_of(platform, surroundings);
-  TeamPlatform team{.file = platform.file.string(),
-                    .components = {},
-                    .remarks = {},
-                    .kubernetes_nodes = platform.kubernetes_nodes,
-                    .built_in = platform.built_in};
-  try {
-    team.components = kubernetes::recognise(forecast.inventory, known_components().recognisers, platform.hints);
-  } catch (const nlohmann::json::exception& problem) {  // no API server has held these to their schemas
-    log::debug("{} is not foreseen: {}", team.file, problem.what());
-  }
-  team.whole = forecast.whole && !team.components.empty();
+void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, TeamPlatform& team) {
+  team.components = kubernetes::recognise(forecast.inventory, forecast.known, hints);
+  std::vector<Clue> remarks = kubernetes::remarks_on(forecast.inventory, forecast.known, team.components);
   for (FoundComponent& component : team.components) {
-    if (!component.replaces_ours) team.whole = false;  // what it lacks may yet be made
+    for (const std::string& lack : component.missing) {
+      remarks.push_back({"unless something creates it later: " + lack, component.clues.front().seen_in});
+    }
+    add_origins(component.clues, forecast);
     for (FoundPod& pod : component.pods) {
       if (pod.label.first.empty()) pod.label = {kGivenLabel, pod.name};
     }
   }
+  add_origins(remarks, forecast);
+  team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
+}
+
+}  // namespace
+
+Result<kubernetes::Preparation> prepared(const kubernetes::PlatformFile& platform,
+                                         const servers::Surroundings& surroundings) {
+  const auto tools = CHAMBER_TRY(RenderTools::open(surroundings));
+  auto sources = kubernetes::render_platform(platform, tools->renderer());
+  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was being rendered");
+  if (!sources) return tl::unexpected(sources.error());
+  kubernetes::Preparation preparation =
+      CHAMBER_TRY(kubernetes::prepare(*std::move(sources), platform.fill_in, known_components().recognisers));
+  put_before(tools->renderer().changes, preparation.changes);
+  put_before(tools->renderer().warnings, preparation.problems);
+  return preparation;
+}
+
+Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
+  const kubernetes::Preparation preparation = CHAMBER_TRY(prepared(platform, surroundings));
+  TeamPlatform team{.file = platform.file.string(),
+                    .components = {},
+                    .remarks = preparation.problems,
+                    .kubernetes_nodes = platform.kubernetes_nodes,
+                    .built_in = platform.built_in,
+                    .changes = preparation.changes};
+  kubernetes::Forecast forecast{known_components().recognisers};
+  // No API server has validated these manifests. It reports their mistakes better, so they are only warnings here.
+  const auto give_up = [&](const std::string& what, const std::string& origin) {
+    team.remarks.push_back({what, origin});
+    forecast.whole = false;
+  };
+  for (const kubernetes::RenderedSource& source : preparation.sources) {
+    if (!source.is_rendered) {
+      give_up(source.about + " can be examined only in a cluster; a `render` source can be examined without one",
+              source.origin);
+    } else if (const auto added = forecast.add_objects(source.manifests, source.name_space); !added) {
+      give_up(fmt::format("{} could not be examined: {}", source.about, added.error().message()), source.origin);
+    }
+  }
+  try {
+    recognise_in(forecast, platform.hints, team);
+  } catch (const nlohmann::json::exception& problem) {
+    give_up(fmt::format("a manifest is malformed: {}", problem.what()), team.file);
+  }
+  team.whole = forecast.whole;
   return team;
+}
+
+std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
+                                         const kubernetes::PlatformFile& platform, const kind::ImageCatalogue&,
+                                         const servers::Surroundings& surroundings) {
+  kubernetes::PlatformFile one = platform;
+  one.sources = {{source, {}}};
+  kubernetes::Forecast forecast{known_components().recognisers};
+  // foresee() has reported what does not render.
+  for (const auto& part : prepared(one, surroundings).value_or(kubernetes::Preparation{}).sources) {
+    if (!forecast.add_objects(part.manifests, part.name_space)) return {};
+  }
+  return kubernetes::images_of(forecast.inventory);
+}
+
+Result<void> require_component(const TeamPlatform& platform) {
+  if (!platform.whole || !platform.components.empty()) return {};
+  return fail(ErrorKind::kInput,
+              "{} deploys no known component. chamber knows {}. For pods with other labels, add a line such as "
+              "`vault: {{pods: app=secrets}}`",
+              platform.file, fmt::join(kubernetes::known_charts(known_components().recognisers), "; "));
 }
 
 }  // namespace chamber

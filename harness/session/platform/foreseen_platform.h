@@ -1,17 +1,27 @@
-// What a platform file will bring, without a cluster: so that what can't be run there is said before one is made.
+// What a platform file will deploy, found without a cluster, so that problems are reported before one is created.
 #pragma once
 
 #include "fixtures/kind/cluster/image_catalogue.h"
+#include "fixtures/kubernetes/prepare/prepare.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/session/platform/team_platform.h"
 
 namespace chamber {
 
-// By the team's own `helm template` and `kubectl kustomize`, and its files. What can't be read makes it less than
-// `whole` and is no error: a chart may ask the cluster, and installing says what is wrong in the tool's own words.
-[[nodiscard]] TeamPlatform foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings);
+// The sources, rendered and adapted to a test cluster. Its changes and problems include those of rendering. kInput,
+// in the tool's own words, when a source does not render.
+[[nodiscard]] Result<kubernetes::Preparation> prepared(const kubernetes::PlatformFile& platform,
+                                                       const servers::Surroundings& surroundings);
 
-// The images that one source is going to use, as far as its manifests tell.
+// Its components, warnings and changes, each with its file and line. A `run:` source or an unknown operator makes it
+// less than `whole`.
+[[nodiscard]] Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform,
+                                           const servers::Surroundings& surroundings);
+
+// kInput when it is certain that the platform has no known component.
+Result<void> require_component(const TeamPlatform& platform);
+
+// The images that one entry of the platform file uses, as far as its manifests tell.
 [[nodiscard]] std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
                                                        const kubernetes::PlatformFile& platform,
                                                        const kind::ImageCatalogue& images,

@@ -127,7 +127,7 @@ TeamPlatform foreseen_with(const std::vector<kubernetes::SourceEntry>& more) {
       .file = home_folder() / "harness/cli/on_kind/platform.yaml", .kubernetes_nodes = 1, .sources = {}};
   file.sources.push_back({{.kind = kubernetes::SourceEntry::Kind::kManifests, .what = "vault_of_others.yaml"}, {}});
   for (const kubernetes::SourceEntry& source : more) file.sources.push_back({source, {}});
-  return foresee(file, {});
+  return foresee(file, {}).value();
 }
 
 TEST(TeamPlatform, WhatIsNotRunIsKnownWithoutACluster) {

@@ -20,7 +20,8 @@ const document::Shape<TeamPlatform>& team_shape() {
           .required("components", &T::components, document::many(found_shape()), "")
           .required("remarks", &T::remarks, document::many(clue_shape()), "")
           .optional("kubernetes_nodes", &T::kubernetes_nodes, document::count<std::int64_t>(), "")
-          .optional("built_in", &T::built_in, document::texts(), "");
+          .optional("built_in", &T::built_in, document::texts(), "")
+          .optional("changes", &T::changes, document::many(clue_shape()), "");
   return shape;
 }
 

@@ -19,6 +19,7 @@ struct TeamPlatform {
   std::int64_t kubernetes_nodes = kubernetes::PlatformFile().kubernetes_nodes;
   std::vector<std::string> built_in = {};  // `test_built_in` of the platform file
   bool whole = true;                       // false: only foreseen, and more components or nodes may come
+  std::vector<Clue> changes = {};          // how the test cluster differs from what the team deploys
 };
 
 // In the folder of a cell with one, for who runs something in it later.

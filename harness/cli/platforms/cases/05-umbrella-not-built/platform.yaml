@@ -1,0 +1,5 @@
+# exit: 0
+# prints: 3 nodes
+# can run: vault-leader-killed
+source:
+  - {helm: all, namespace: team}

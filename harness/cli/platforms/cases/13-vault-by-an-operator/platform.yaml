@@ -1,0 +1,7 @@
+# exit: 0
+# prints: vault of bank-vaults/vault-operator, 3 nodes
+# prints: Secret team/safe-unseal-keys
+# can run: vault-leader-killed
+source:
+  - {manifests: safe.yaml, namespace: team}
+  - {manifests: blobs.yaml, namespace: team}
