@@ -255,7 +255,7 @@ TEST_F(KindCells, ATeamsOwnVaultIsFoundAndTested) {
   std::ofstream(root_ / "team/platform.yaml") << "source: [{manifests: vault.yaml}]\nkubernetes: {nodes: 1}\n";
   const Ended doctor = chamber({"doctor", "--on", (root_ / "team/platform.yaml").string()});
   EXPECT_EQ(doctor.code, 0) << doctor.err;
-  EXPECT_THAT(doctor.out, HasSubstr("found vault of hashicorp/vault-helm, 3 nodes"));
+  EXPECT_THAT(doctor.out, testing::ContainsRegex("found +vault of hashicorp/vault-helm, 3 nodes"));
   EXPECT_THAT(doctor.out, testing::ContainsRegex("can be run: .*vault-leader-killed"));
   const std::string kubeconfig = root_ / "team/kubeconfig";
   std::ofstream(kubeconfig) << "the team's own\n";

@@ -233,6 +233,23 @@ helmCharts: [{name: vault, repo: "https://charts.example.test", releaseName: saf
   EXPECT_FALSE(fs::exists(root_ / "repo/base/charts"));
 }
 
+TEST_F(Rendering, OfflineNoToolFetchesASchemaOrAPatch) {
+  // A tool would refuse this scheme, so the test needs no network even when it fails.
+  put("inner/Chart.yaml", "{apiVersion: v2, name: inner, version: 1.0.0}");
+  put("inner/values.schema.json", R"({"$ref": "none://schemas.example.test/values.json"})");
+  put("outer/Chart.yaml", "{apiVersion: v2, name: outer, version: 1.0.0}");
+  shell("helm package -d repo/outer/charts repo/inner");
+  for (const std::string chart : {"inner", "outer"}) {
+    put_platform("source: [{helm: ../" + chart + "}]");
+    ASSERT_EQ(render(), "");
+    EXPECT_THAT(changes_, HasSubstr("are not validated"));
+    EXPECT_FALSE(sources_.front().has_own_installer);
+  }
+  put("base/kustomization.yaml", "patches: [{path: 'none://files.example.test/patch.yaml'}]");
+  put_platform("source: [{kustomize: ../base}]");
+  EXPECT_THAT(render(), HasSubstr("patch.yaml, and downloads are off"));
+}
+
 TEST_F(Rendering, HelmfileReleasesFollowTheirNeeds) {
   put("helmfile.yaml.gotmpl", R"(environments: {prod: {}}
 ---
