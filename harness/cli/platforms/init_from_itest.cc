@@ -80,6 +80,17 @@ TEST_F(InitFrom, FindsAHelmfileRelease) {
   EXPECT_THAT(text_of(platform()), testing::EndsWith("  - helmfile: ../helmfile.yaml\n    only:\n      - safe\n"));
 }
 
+TEST_F(InitFrom, TakesADirectoryOfManifestsOnlyIfItHasNothingElse) {
+  put("deploy/safe.yaml", text_of(cases() / "14-one-vault-node/safe.yaml"));
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), testing::EndsWith("  - manifests: ../deploy\n"));
+  fs::remove(platform());
+  put("deploy/policies/read.json", "{}");
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), testing::EndsWith("  - manifests: ../deploy/safe.yaml\n"));
+  EXPECT_EQ(doctor_offline().code, 0);
+}
+
 TEST_F(InitFrom, WritesNothingWithoutAKnownComponent) {
   put("clusters/a/all.yaml", kHelmRepository + flux_kustomization("apps", "apps"));
   put("apps/all.yaml", "apiVersion: [\n");
