@@ -240,10 +240,6 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
 }
 
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
-  if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
-    return fmt::format("it needs more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` in the platform file",
-                       *plan.stack.kubernetes_nodes);
-  }
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
   if (std::string why = why_not_about_platform(platform, tested, plan); platform.whole && !why.empty()) return why;
   for (const FoundComponent* const found : tested) {
@@ -253,10 +249,18 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan)
     if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
     if (std::string why = unmet_setting(*found, plan); !why.empty()) return why;
     if (std::string why = why_not_with_node_count(plan, *found); platform.whole && !why.empty()) return why;
+  }
+  // These reasons advise a line for the platform file, so they come after those that no line would remove.
+  if (std::string why = why_not_built_in(platform, plan); platform.whole && !why.empty()) return why;
+  for (const FoundComponent* const found : tested) {
     const auto other_reason = adoption_of(*found).why_not;
     if (std::string why = other_reason == nullptr ? "" : other_reason(*found, plan); !why.empty()) return why;
   }
-  return platform.whole ? why_not_built_in(platform, plan) : "";
+  if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
+    return fmt::format("it needs more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` in the platform file",
+                       *plan.stack.kubernetes_nodes);
+  }
+  return "";
 }
 
 }  // namespace chamber

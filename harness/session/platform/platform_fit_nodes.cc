@@ -78,9 +78,9 @@ std::string why_not_with_node_count(const language::Plan& plan, const FoundCompo
   const FaultAim aim = aim_at(plan, name);
   if (aim.spares_some && tolerated_failures(name, asked) > 0 && tolerated_failures(name, nodes) == 0) {
     return fmt::format(
-        "it needs a {0} that survives the loss of a node, and yours has {1} node{2}; "
+        "it needs {3} {0} that survives the loss of a node, and yours has {1} node{2}; "
         "single-node/{0}-killed-and-back is for such a platform",
-        name, nodes, nodes == 1 ? "" : "s");
+        name, nodes, nodes == 1 ? "" : "s", name.find_first_of("aeiou") == 0 ? "an" : "a");
   }
   if (aim.named.size() > 1) {
     return fmt::format("its faults name {} of {} nodes of {}, and yours has {}", aim.named.size(), asked, name, nodes);

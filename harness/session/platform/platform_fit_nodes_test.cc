@@ -45,6 +45,12 @@ TEST(NodeCounts, NoFailoverIsAskedOfNodesThatCannotLoseOne) {
   EXPECT_EQ(why_not_on(platform_of_one("vault", 5), shipped_plan("failover/vault-quorum-lost-and-back")), "");
 }
 
+TEST(NodeCounts, NoLineIsAdvisedForAScenarioThatWouldStillBeRefused) {
+  TeamPlatform platform = platform_of_one("vault", 1);
+  platform.kubernetes_nodes = 1;
+  EXPECT_THAT(why_not_on(platform, shipped_plan("failover/kubernetes-node-stopped")), HasSubstr("yours has 1 node"));
+}
+
 TEST(NodeCounts, TheScenarioThatIsAdvisedCanRun) {
   for (const std::string component : {"vault", "postgres", "objectstore"}) {
     for (const std::size_t nodes : {1U, 2U, 4U}) {
