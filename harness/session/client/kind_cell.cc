@@ -6,10 +6,12 @@
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/cluster_keeper.h"
 #include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/kind/cluster/install_plan.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"
 #include "harness/base/log.h"
+#include "harness/base/secrets.h"
 #include "harness/document/json_value.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -29,7 +31,6 @@ using nlohmann::json;
 constexpr Duration kKeeperDetaches = std::chrono::seconds(60);
 constexpr Duration kHarnessAnswers = std::chrono::seconds(20);
 constexpr Duration kKeeperEvery = std::chrono::milliseconds(100);
-constexpr Duration kTheirPods = std::chrono::minutes(5);  // with images that are pulled meanwhile
 
 json stage(const std::string& name, const char* state, Duration took) {
   return {
@@ -73,22 +74,25 @@ Result<kind::ImageCatalogue> images_for(const Stack& stack, const servers::Surro
   return images;
 }
 
-// Has the cluster's keeper install the platform. kInput when a tool is missing. The user's `kubectl` counts, and
-// otherwise the one in the folder `tools`.
-Result<json> install_message(const kubernetes::PlatformFile& platform, const fs::path& tools) {
+// kInput when a tool is missing. The user's `kubectl` counts, and otherwise the one in the directory `tools`.
+Result<kind::InstallPlan> plan_installation(const kubernetes::PlatformFile& platform, const fs::path& tools) {
   servers::Surroundings surroundings = servers::Surroundings::of_process();
-  surroundings.environment["PATH"] += ":" + tools.string();
-  json steps = json::array();
-  for (const auto& source : platform.sources) {
-    const std::string tool = make_source(*source, folder_of(platform))->program();
-    if (!surroundings.find_program(tool)) {
-      return fail(ErrorKind::kInput, "{}: {} needs the program {}, which is not on PATH", source.source.text(),
-                  source->describe(), tool);
-    }
-    steps.push_back({{"source", document::write_json(kubernetes::source_shape(), *source)},
-                     {"folder", folder_of(platform).string()}});
+  surroundings.environment["PATH"] +=
+      fmt::format(":{}:{}", (surroundings.cache / "tools/bin").string(), tools.string());
+  kind::InstallPlan plan{.preparation = CHAMBER_TRY(prepared(platform, surroundings)),
+                         .entries = {},
+                         .allow_egress = platform.fill_in.allow_egress,
+                         .folder = folder_of(platform),
+                         .path = surroundings.environment["PATH"]};
+  for (const auto& entry : platform.sources) plan.entries.push_back(*entry);
+  for (const kubernetes::RenderedSource& source : plan.preparation.sources) {
+    if (!source.has_own_installer) continue;
+    const std::string tool = make_source(plan.entries.at(source.entry), plan.folder)->program();
+    if (surroundings.find_program(tool)) continue;
+    return fail(ErrorKind::kInput, "{}: {} needs the program {}, which is not on PATH", source.origin, source.about,
+                tool);
   }
-  return json{{"do", "install"}, {"steps", steps}, {"path", surroundings.environment["PATH"]}};
+  return plan;
 }
 
 class KindCell final : public OwnedCell {
@@ -115,26 +119,25 @@ class KindCell final : public OwnedCell {
     return connect();
   }
 
-  // Puts the team's platform there, and waits until it runs.
-  Result<void> install(const kubernetes::PlatformFile& platform, const CellEvent& on_event) {
-    const fs::path kubeconfig = folder_.path() / kind::kKubeconfig;
-    json request = CHAMBER_TRY(install_message(platform, images_.kubectl.parent_path()));
-    for (std::size_t i = 0; i < platform.sources.size(); ++i) {
-      request["steps"][i]["images"] =
-          foreseen_images(*platform.sources[i], platform, images_, servers::Surroundings::of_process());
-    }
-    std::string not_loaded = CHAMBER_TRY(keep(request, on_event)).value("images_not_loaded", "");
+  // Installs the user's platform, and waits until it runs.
+  Result<void> install(const kubernetes::PlatformFile& platform, const kind::InstallPlan& plan,
+                       const CellEvent& on_event) {
+    const Fd file = CHAMBER_TRY(kind::to_memory_file(plan));
+    json images = CHAMBER_TRY(keep({{"do", "install"}}, on_event, {file.get()}));
     const Instant since = now();
-    on_event(stage("their pods", "started", Duration{}));
-    // An operator makes its pods only now, of images that no source need have named.
-    const auto bring_images = [&]() -> Result<void> {
-      not_loaded = CHAMBER_TRY(keep({{"do", "images"}}, on_event)).value("images_not_loaded", "");
-      return {};
+    on_event(stage("your pods", "started", Duration{}));
+    // An operator creates its pods only now, with images that no source may have named.
+    const auto bring_images = [&]() -> Result<std::vector<std::string>> {
+      images = CHAMBER_TRY(keep({{"do", "images"}}, on_event));
+      return images.at("missing_images").get<std::vector<std::string>>();
     };
-    auto found = find_platform(platform, kubeconfig, Deadline::in(kTheirPods), bring_images);
-    if (!found) return fail(found.error().kind(), "{}{}", found.error().message(), not_loaded);
+    auto found = find_platform(platform, plan.preparation, folder_.path() / kind::kKubeconfig, bring_images);
+    if (!found) {
+      return fail(found.error().kind(), "{}{}", secrets().redact(found.error().message()),
+                  images.value("images_not_loaded", ""));
+    }
     platform_ = *std::move(found);
-    on_event(stage("their pods", "done", now() - since));
+    on_event(stage("your pods", "done", now() - since));
     return {};
   }
 
@@ -167,19 +170,22 @@ class KindCell final : public OwnedCell {
 
  private:
   // Has the cluster's keeper do it, and tells what it is at.
-  Result<json> keep(const json& request, const CellEvent& on_event) {
-    CHAMBER_CHECK(keeper_.send(request));
+  Result<json> keep(const json& request, const CellEvent& on_event, const std::vector<int>& descriptors = {}) {
+    CHAMBER_CHECK(keeper_.send(request, descriptors));
     ClusterStages stages(on_event);
     while (true) {
       if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the cluster was being made");
       auto message = keeper_.receive(Deadline::in(kKeeperEvery));
       if (!message) {
         if (message.error().kind() == ErrorKind::kTimeout) continue;
-        return fail(ErrorKind::kHarness, "the keeper of the cluster ended; {} says why",
+        return fail(ErrorKind::kHarness, "the cluster supervisor exited; see {}",
                     (folder_.path() / "cluster-keeper.log").string());
       }
       const json& body = message->body;
-      if (body.contains("error")) return tl::unexpected(error_from_json(body["error"]));
+      if (body.contains("error")) {
+        const Error error = error_from_json(body["error"]);
+        return fail(error.kind(), "{}", secrets().redact(error.message()));  // only this process knows generated values
+      }
       if (body.contains("progress")) stages.go_on_to(body["progress"]);
       if (!body.contains("done")) continue;
       stages.go_on_to("");
@@ -213,7 +219,7 @@ class KindCell final : public OwnedCell {
       return tl::unexpected(
           ended.error().context(fmt::format("removing the cluster within {} (timeouts.stop)", human(stop_timeout_))));
     if (ended->success()) return {};
-    return fail(ErrorKind::kHarness, "removing the cluster failed; {} says why",
+    return fail(ErrorKind::kHarness, "removing the cluster failed; see {}",
                 (folder_.path() / "cluster-keeper.log").string());
   }
 
@@ -239,7 +245,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   on_event({{"event", "progress"},
             {"what", "cluster"},
             {"text", fmt::format("Kubernetes {} from {}", images.kubernetes, images.node_image)}});
-  if (platform) CHAMBER_TRY(install_message(*platform, images.kubectl.parent_path()));  // its tools are here
+  std::optional<kind::InstallPlan> plan;
+  if (platform) plan = CHAMBER_TRY(plan_installation(*platform, images.kubectl.parent_path()));
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));
   auto [ours, theirs] = CHAMBER_TRY(Channel::pair());
@@ -249,12 +256,12 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   spawn.arguments.insert(spawn.arguments.begin(), program_file().string());
   for (const auto& [name, value] : surroundings.environment) spawn.environment[name] = value;
   spawn.inherited = {keeper.lock_fd, keeper.channel_fd};
-  Process process = CHAMBER_TRY(Process::spawn(spawn).context("starting the keeper of the cluster"));
+  Process process = CHAMBER_TRY(Process::spawn(spawn).context("starting the cluster supervisor"));
   auto cell =
       std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
                              platform.has_value(), on_event));
-  if (platform) CHAMBER_CHECK(cell->install(*platform, on_event));
+  if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, on_event));
   return cell;
 }
 

@@ -2,12 +2,15 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "fixtures/kubernetes/api/kube_client.h"
+#include "fixtures/kubernetes/api/rollout.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/operators.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
+#include "fixtures/kubernetes/prepare/fields.h"
 #include "fixtures/registry/registry.h"
 #include "harness/base/eventually.h"
 #include "harness/net/auth/base64.h"
@@ -20,6 +23,9 @@ namespace fs = std::filesystem;
 using nlohmann::json;
 
 constexpr Duration kRolloutEvery = std::chrono::seconds(1);
+constexpr Duration kRollout = std::chrono::minutes(5);
+// A Job may be waiting for what chamber does next, such as unsealing.
+constexpr Duration kLoginJobs = std::chrono::minutes(2);
 
 // What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
 Result<void> complete(FoundComponent& found, kubernetes::KubeClient& api) {
@@ -45,40 +51,73 @@ std::string missing(const std::vector<FoundComponent>& components, const kuberne
   }
   if (!components.empty() || !all.empty()) return fmt::format("{}", fmt::join(all, "; "));
   return fmt::format(
-      "nothing in the cluster is known; known are {}; for others write a line such as `vault: {{pods: app=secrets}}`",
+      "no known component is in the cluster; chamber knows {}; for others write a line such as "
+      "`vault: {{pods: app=secrets}}`",
       fmt::join(kubernetes::known_charts(known_components().recognisers), ", "));
+}
+
+// Whether an operator may create pods that no manifest shows.
+bool has_operator_resources(const kubernetes::Preparation& preparation) {
+  return std::ranges::any_of(preparation.sources, [](const kubernetes::RenderedSource& source) {
+    return !source.is_rendered || std::ranges::any_of(source.manifests, [](const kubernetes::Manifest& manifest) {
+      return !kubernetes::fields::is_built_in(manifest.object);
+    });
+  });
+}
+
+bool awaits_login(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
+  return std::ranges::any_of(components, [&](const FoundComponent& component) {
+    return component.login.secret.empty() &&
+           kubernetes::job_may_create_secret(inventory, component.pods.front().name_space);
+  });
+}
+
+Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inventory, kubernetes::KubeClient& api) {
+  const std::vector<Clue> remarks = kubernetes::remarks_on(inventory, known_components().recognisers, team.components);
+  team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
+  for (FoundComponent& component : team.components) {
+    const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
+    if (compare_speed != nullptr) compare_speed(component);
+    CHAMBER_CHECK(complete(component, api));
+  }
+  return {};
 }
 
 }  // namespace
 
-Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const fs::path& kubeconfig,
-                                   Deadline deadline, const std::function<Result<void>()>& meanwhile) {
+Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const kubernetes::Preparation& preparation,
+                                   const fs::path& kubeconfig, const BringImages& bring_images) {
   const auto api = CHAMBER_TRY(kubernetes::KubeClient::from_kubeconfig(kubeconfig));
   const kubernetes::Ask ask = [&api](const std::string& path) {
     return api->list(path, Deadline::in(kubernetes::kApiCall));
   };
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
-                    .remarks = {},
+                    .remarks = preparation.problems,
                     .kubernetes_nodes = platform.kubernetes_nodes,
-                    .built_in = platform.built_in};
+                    .built_in = platform.built_in,
+                    .changes = preparation.changes};
+  const Deadline deadline = Deadline::in(kRollout);
+  std::optional<Deadline> for_jobs;
   while (true) {
     const kubernetes::Inventory inventory =
         CHAMBER_TRY(kubernetes::take_inventory(ask, known_components().recognisers));
     team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
     const std::string lacking = missing(team.components, inventory);
-    if (lacking.empty()) {
-      team.remarks = kubernetes::remarks_on(inventory, known_components().recognisers, team.components);
-      for (FoundComponent& component : team.components) {
-        const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
-        if (compare_speed != nullptr) compare_speed(component);
-        CHAMBER_CHECK(complete(component, *api));
-      }
+    if (lacking.empty() && !for_jobs) for_jobs = Deadline::in(kLoginJobs);
+    if (lacking.empty() && (for_jobs->expired() || !awaits_login(team.components, inventory))) {
+      CHAMBER_CHECK(complete_all(team, inventory, *api));
       return team;
     }
-    if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was coming up");
-    if (deadline.expired()) return fail(ErrorKind::kSystem, "{} does not come up: {}", team.file, lacking);
-    CHAMBER_CHECK(meanwhile());
+    if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was starting");
+    const bool lacks_image = std::ranges::any_of(CHAMBER_TRY(bring_images()), [&](const std::string& image) {
+      return kubernetes::fields::has(lacking, '"' + image + '"');  // as the kubelet quotes it
+    });
+    const bool nothing_will_come =
+        team.components.empty() && !has_operator_resources(preparation) && kubernetes::all_pods_exist(inventory);
+    if (!lacking.empty() && (deadline.expired() || lacks_image || nothing_will_come)) {
+      return fail(ErrorKind::kSystem, "{} does not come up: {}{}", team.file, lacking, kubernetes::refused_pods(ask));
+    }
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }
 }

@@ -4,15 +4,19 @@
 #include <filesystem>
 #include <functional>
 
-#include "harness/base/clock.h"
+#include "fixtures/kubernetes/prepare/prepare.h"
 #include "harness/session/platform/team_platform.h"
 
 namespace chamber {
 
-// Waits until all that is recognised runs. kSystem with what is lacking, and why, when it doesn't by the deadline.
-// `meanwhile` is done between two looks.
+// Loads the images that pods name by now, and returns those that cannot be pulled.
+using BringImages = std::function<Result<std::vector<std::string>>()>;
+
+// Waits up to five minutes until every recognised component runs; kSystem says what is missing, and why. It gives up
+// earlier when waiting cannot help.
 [[nodiscard]] Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform,
-                                                 const std::filesystem::path& kubeconfig, Deadline deadline,
-                                                 const std::function<Result<void>()>& meanwhile);
+                                                 const kubernetes::Preparation& preparation,
+                                                 const std::filesystem::path& kubeconfig,
+                                                 const BringImages& bring_images);
 
 }  // namespace chamber

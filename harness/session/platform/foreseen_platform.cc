@@ -91,19 +91,6 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
   return team;
 }
 
-std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
-                                         const kubernetes::PlatformFile& platform, const kind::ImageCatalogue&,
-                                         const servers::Surroundings& surroundings) {
-  kubernetes::PlatformFile one = platform;
-  one.sources = {{source, {}}};
-  kubernetes::Forecast forecast{known_components().recognisers};
-  // foresee() has reported what does not render.
-  for (const auto& part : prepared(one, surroundings).value_or(kubernetes::Preparation{}).sources) {
-    if (!forecast.add_objects(part.manifests, part.name_space)) return {};
-  }
-  return kubernetes::images_of(forecast.inventory);
-}
-
 Result<void> require_component(const TeamPlatform& platform) {
   if (!platform.whole || !platform.components.empty()) return {};
   return fail(ErrorKind::kInput,

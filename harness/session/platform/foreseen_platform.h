@@ -1,7 +1,6 @@
 // What a platform file will deploy, found without a cluster, so that problems are reported before one is created.
 #pragma once
 
-#include "fixtures/kind/cluster/image_catalogue.h"
 #include "fixtures/kubernetes/prepare/prepare.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/session/platform/team_platform.h"
@@ -20,11 +19,5 @@ namespace chamber {
 
 // kInput when it is certain that the platform has no known component.
 Result<void> require_component(const TeamPlatform& platform);
-
-// The images that one entry of the platform file uses, as far as its manifests tell.
-[[nodiscard]] std::vector<std::string> foreseen_images(const kubernetes::SourceEntry& source,
-                                                       const kubernetes::PlatformFile& platform,
-                                                       const kind::ImageCatalogue& images,
-                                                       const servers::Surroundings& surroundings);
 
 }  // namespace chamber
