@@ -27,7 +27,7 @@ function(scenario_tests label)
 endfunction()
 scenario_tests(scenario vault-leader-killed postgres-primary-host-lost certificate-expires vault-restored-from-snapshot)
 scenario_tests(night unseal-with-wrong-shares audit-device-blocked kv-rotated-without-redeploy access-matrix
-  audit-log-rotated vault-rolled-back steady-state slow-raft-link)
+  audit-log-rotated vault-rolled-back steady-state slow-raft-link vault-unseals-unattended postgres-killed-and-back)
 # No scenario of the catalogue may pass a mutant of its history. It needs no cell.
 add_test(NAME selftest.mutants COMMAND chamber selftest --mutants)
 set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
