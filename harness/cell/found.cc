@@ -54,8 +54,9 @@ std::string FoundComponent::trait(const std::string& name) const {
 
 const Shape<Clue>& clue_shape() {
   static const Shape<Clue> shape = Object<Clue>("a clue")
-                                       .required("fact", &Clue::fact, any_text(), "What is so.")
-                                       .required("seen_in", &Clue::seen_in, any_text(), "The object that says it.");
+                                       .required("fact", &Clue::fact, any_text(), "")
+                                       .required("seen_in", &Clue::seen_in, any_text(), "The object that shows it.")
+                                       .optional("affects", &Clue::affects, any_text(), "");
   return shape;
 }
 

@@ -15,6 +15,8 @@ namespace chamber {
 struct Clue {
   std::string fact;     // "3 nodes"
   std::string seen_in;  // "StatefulSet vault/vault"
+  // For a warning, the harm that it can explain: "vault downtime" or "postgres data loss".
+  std::string affects = {};
 };
 
 // Where the administrator's credentials are.

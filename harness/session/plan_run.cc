@@ -48,7 +48,7 @@ int conclude_broken(const language::Plan& plan, const Report& report, Progress& 
 
 std::vector<RunRecord::Platform::Fact> facts_of(const std::vector<Clue>& clues) {
   std::vector<RunRecord::Platform::Fact> facts;
-  for (const Clue& clue : clues) facts.push_back({clue.fact, clue.seen_in});
+  for (const Clue& clue : clues) facts.push_back({clue.fact, clue.seen_in, clue.affects});
   return facts;
 }
 

@@ -121,7 +121,9 @@ Shape<RunRecord::Platform> platform_shape() {
   const Shape<P::Fact> fact =
       Object<P::Fact>("a fact")
           .required("text", &P::Fact::text, any_text(), "")
-          .required("seen_in", &P::Fact::seen_in, any_text(), "The Kubernetes object that shows it.");
+          .required("seen_in", &P::Fact::seen_in, any_text(), "The Kubernetes object that shows it.")
+          .optional("affects", &P::Fact::affects, any_text(),
+                    "The harm that a warning can explain: COMPONENT downtime or COMPONENT data loss.");
   return Object<P>("a user-deployed platform")
       .required("file", &P::file, any_text(), "")
       .required("found", &P::found, many(fact), "")

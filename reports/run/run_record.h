@@ -104,8 +104,9 @@ struct RunRecord {
   // that says so.
   struct Platform {
     struct Fact {
-      std::string text;     // "3 replicas are wanted"
-      std::string seen_in;  // "StatefulSet vault/vault"
+      std::string text;          // "3 replicas are wanted"
+      std::string seen_in;       // "StatefulSet vault/vault"
+      std::string affects = {};  // of a warning: "vault downtime"
     };
     std::string file;                // "platform.yaml"
     std::vector<Fact> found = {};    //
