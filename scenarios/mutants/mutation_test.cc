@@ -1,5 +1,6 @@
 #include "scenarios/mutants/mutation.h"
 
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
 #include <set>
@@ -34,10 +35,13 @@ TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
     SCOPED_TRACE(workload.name);
     const auto model = model_of(workload.name);
     ASSERT_TRUE(model);
+    std::set<std::string> components{"vault", "postgres", "identity", "objectstore", "application"};
+    components.insert(workload.component);
     const std::string text = fmt::format(
-        "name: x\nabout: It works.\nstack: {{vault: 1, postgres: 1, identity: 1, objectstore: 1, application: 1}}\n"
+        "name: x\nabout: It works.\nstack: {{{2}: 1}}\n"
         "load: [{{workload: {0}, rate: 40/s}}]\nduration: 12s\nchecks: [{{outage: {0}, at_most: 1s}}{1}]\n",
-        workload.name, (*model)->lags ? ", {staleness: " + workload.name + ", at_most: 3s}" : "");
+        workload.name, (*model)->lags ? ", {staleness: " + workload.name + ", at_most: 3s}" : "",
+        fmt::join(components, ": 1, "));
     const std::vector<Mutant> mutants =
         mutants_of(language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()));
     EXPECT_GE(mutants.size(), (*model)->data == Data::kNone ? 5U : 8U);
