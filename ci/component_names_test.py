@@ -26,7 +26,7 @@ class ComponentNamesTest(unittest.TestCase):
     def test_a_component_may_name_only_those_that_it_declares(self):
         self.assertFalse(refused("fixtures/kms/kms.cc", '"kms: ready", "vault"'))
         self.assertFalse(refused("fixtures/vault/provision/setup.cc", '"postgres"'))
-        self.assertTrue(refused("fixtures/vault/provision/setup.cc", '"kms"'))
+        self.assertTrue(refused("fixtures/vault/provision/setup.cc", '"redis"'))
 
     def test_the_layer_rule_follows_subfolders_and_tells_tests_from_source(self):
         line = '#include "fixtures/registry/registry.h"'
