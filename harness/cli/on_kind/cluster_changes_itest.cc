@@ -104,7 +104,7 @@ TEST_F(TestClusterChanges, PodsReachOnlyTheAllowedDestinationsEvenAfterTheirNode
       "  - {{manifests: probes.yaml, namespace: team}}\nkubernetes: {{nodes: 2}}\nallow_egress: ['{}:{}']\n", kOutside,
       allowed));
   ASSERT_EQ(started.code, 0) << started.err;
-  const std::string cluster = kind::cluster_name(only_folder().filename());
+  const std::string cluster = kind::cluster_name(kind::cell_id_of(only_folder()));
   std::string gateway =
       output_of({"docker", "network", "inspect", "-f", "{{range .IPAM.Config}}{{.Subnet}}{{end}}", cluster});
   gateway = gateway.substr(0, gateway.rfind('.')) + ".1";

@@ -104,7 +104,7 @@ TEST_F(KindCells, WhatIsDoneToAKubernetesNodeEndsByItselfWhileTheHarnessStandsSt
     ASSERT_GT(told, 0);
   };
   tell_harness(SIGSTOP);
-  const std::string cluster = kind::cluster_name(only_folder().filename());
+  const std::string cluster = kind::cluster_name(kind::cell_id_of(only_folder()));
   const std::string host = kind::pod_hosts(cluster, 2).front();
   const auto harm = [&] {
     const std::string cordoned = output_of({images_.kubectl, "--kubeconfig", only_folder() / kind::kKubeconfig, "get",

@@ -145,7 +145,7 @@ class KindCell final : public OwnedCell {
     Stack stack = asked;
     stack.kubernetes_nodes = nodes_;
     json request{{"do", "open"},
-                 {"cell", folder_.id()},
+                 {"cell", kind::cell_id_of(folder_.path())},
                  {"stack", to_json(stack)},
                  {"images", images_.to_json()},
                  {"ports", ports_}};
