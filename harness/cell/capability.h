@@ -18,6 +18,7 @@ enum class Capability {
   kPacketDelay,  // packets can be held back, not only dropped
   kClientLinks,  // faults can hit the links between the load and the nodes
   kBackups,
+  kHostPrograms,  // nodes can run any program of this machine, such as a team's own
   // These two are about one component:
   kProvisioned,     // chamber set it up, so it has chamber's files, accounts and settings
   kStablePodNames,  // a replaced pod keeps its name

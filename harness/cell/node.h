@@ -50,6 +50,12 @@ struct ProcessSpec {
   // How much of the processors it gets beside the others, where they don't suffice for all: on Kubernetes by what is
   // asked for, in a local cell by the priority of its session.
   int processor_weight = 10;
+  std::string directory = "/node";  // its working directory
+  // A file of the node with further variables, each NAME=VALUE and a zero byte. It is read at every start, so it can
+  // hold values that the bring-up creates. Empty: none.
+  std::string environment_file = {};
+  // A team's own container image, where nodes are pods. Without `arguments` its entry point runs.
+  std::string image = {};
 };
 
 // What a node does with Kubernetes' API where it is a pod (Substrate::pod_api()); nothing where it isn't.
@@ -92,6 +98,10 @@ struct NodeSpec {
   std::set<ApiUse> api_uses = {};
   std::optional<FoundPod> found = {};  // nothing of such a node is made, and its files are only read
   std::vector<Flow> flows = {};
+  // Directories of this machine that the node sees read-only, at the same paths (Capability::kHostPrograms).
+  std::vector<std::string> host_directories = {};
+  // Connections to its own 127.0.0.1 that lead to another component, at the same port number.
+  std::vector<Flow> loopback_forwards = {};
 };
 
 }  // namespace chamber

@@ -20,7 +20,9 @@ json instance_json(const Instance& instance) {
   json servers = json::array();
   for (const ServerNeed& need : instance.servers)
     servers.push_back({{"names", need.names}, {"stand_in", need.stand_in}});
-  return {{"nodes", instance.nodes}, {"engine", instance.engine}, {"settings", settings}, {"servers", servers}};
+  json whole{{"nodes", instance.nodes}, {"engine", instance.engine}, {"settings", settings}, {"servers", servers}};
+  if (const auto& service = instance.declaration) whole["service"] = {{"file", service->file}, {"text", service->text}};
+  return whole;
 }
 
 Result<Instance> instance_from(const json& text) {
@@ -34,6 +36,7 @@ Result<Instance> instance_from(const json& text) {
     }
   }
   for (const json& need : text.at("servers")) instance.servers.push_back({need.at("names"), need.at("stand_in")});
+  if (text.contains("service")) instance.declaration = {text.at("service").at("file"), text.at("service").at("text")};
   return instance;
 }
 

@@ -5,12 +5,14 @@
 #include <functional>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "harness/base/result.h"
+#include "harness/cell/declaration.h"
 #include "harness/document/parameters.h"
 
 namespace chamber {
@@ -28,6 +30,7 @@ struct Instance {
   std::string engine = {};
   document::Parameters settings = {};  // one that is missing has its default
   std::vector<ServerNeed> servers = {};
+  std::optional<Declaration> declaration = {};  // of a team's own service
 };
 
 struct Stack {

@@ -24,6 +24,7 @@ const std::vector<SubstrateLimits>& substrates() {
         {kPowerLoss, "a pod's volume is a directory of the Kubernetes node, which keeps unsynced writes"},
         {kDiskFaults, "a pod's volume is a directory of the Kubernetes node, whose disk the whole cluster shares"},
         {kClientLinks, "the load shares its address with the Kubernetes node, whose own packets would be affected too"},
+        {kHostPrograms, "a pod runs an image, not a program of this machine; add `image` to the service's file"},
         {kBackups,
          "the image of a PostgreSQL pod has no pgBackRest, and the pod may not connect to the object store"}}}};
   return all;

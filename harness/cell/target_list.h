@@ -24,7 +24,10 @@ inline constexpr std::string_view kTargetSeparator = ", ";
 // The component that a single target, a workload or an action belongs to: "postgres" for "postgres.primary" and for
 // "postgres-0".
 [[nodiscard]] inline std::string component_named_by(std::string_view name) {
-  return std::string(name.substr(0, name.find_first_of(".-")));
+  if (const auto dot = name.find('.'); dot != std::string_view::npos) return std::string(name.substr(0, dot));
+  const auto dash = name.find_last_not_of("0123456789");
+  const bool is_node = dash != std::string_view::npos && name[dash] == '-';
+  return std::string(is_node ? name.substr(0, dash) : name);
 }
 
 }  // namespace chamber

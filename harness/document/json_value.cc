@@ -38,6 +38,18 @@ Shape<std::string> any_text() {
 
 namespace {
 
+Json json_of_node(const Node& node) {
+  if (node.kind == Node::Kind::kNothing) return nullptr;
+  if (node.kind == Node::Kind::kScalar) {
+    Json plain = node.quoted ? Json() : Json::parse(node.text, nullptr, false);
+    return plain.is_number() || plain.is_boolean() ? plain : Json(node.text);
+  }
+  Json json = node.kind == Node::Kind::kMap ? Json::object() : Json::array();
+  for (const Entry& entry : node.entries) json[entry.key] = json_of_node(entry.value);
+  for (const Node& item : node.items) json.push_back(json_of_node(item));
+  return json;
+}
+
 Shape<double> number_from(double least, Json schema) {
   const Shape<double> bounded = number({least, std::numeric_limits<double>::max()});
   return {bounded.what(), std::move(schema),
@@ -46,6 +58,12 @@ Shape<double> number_from(double least, Json schema) {
 }
 
 }  // namespace
+
+Shape<Json> any_json() {
+  return {"any value", Json::object(),
+          [](const Node& node, Mistakes&) { return std::optional<Json>(std::in_place, json_of_node(node)); },
+          [](const Json& json) { return json; }};
+}
 
 Shape<double> any_number() {
   return number_from(std::numeric_limits<double>::lowest(), {{"type", "number"}});

@@ -32,6 +32,8 @@ template <typename T>
   return nlohmann::json(shape.write(value));
 }
 
+// Any value. A scalar without quotes is a number, a flag or null where JSON would read it so; otherwise it is text.
+[[nodiscard]] Shape<Json> any_json();
 // Any text, the empty one too.
 [[nodiscard]] Shape<std::string> any_text();
 [[nodiscard]] Shape<double> any_number();

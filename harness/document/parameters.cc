@@ -69,7 +69,7 @@ Shape<ParameterValue> typed_value_shape() {
       {typed("flag", flag()), typed("whole", whole({-kMost, kMost})),
        typed("number", number({-kMostNumber, kMostNumber})),
        typed("duration", duration({Duration(0), Duration::max()})), typed("rate", rate({0, kMostNumber})),
-       typed("percentage", percentage()), typed("size", byte_size({{0}, {kMost}})), typed("text", text()),
+       typed("percentage", percentage()), typed("size", byte_size({{0}, {kMost}})), typed("text", text(kMostMapBytes)),
        typed("budget", named_budget()), typed("fixed_budget", fixed_budget())},
       type_of);
 }

@@ -46,8 +46,11 @@ enum class ParameterType {
   kText,        // std::string
   kChoice,      // std::string, one of `choices`
   kTarget,      // std::string, a target's name ("vault.standby") or a node's ("vault-0")
+  kMap,         // std::string: a map of any depth, as JSON text
   kBudget,      // Budget: a duration or the name of a budget
 };
+
+inline constexpr std::size_t kMostMapBytes = 64 << 10;  // of a kMap as JSON text
 
 struct ParameterSpec {
   std::string name;

@@ -21,6 +21,7 @@
 
 #include "harness/base/home.h"
 #include "harness/process/reaper.h"
+#include "harness/process/shown_directories.h"
 #include "harness/process/start_diagnosis.h"
 
 namespace chamber {
@@ -359,7 +360,7 @@ Result<void> bind_folder(const fs::path& source, const fs::path& target) {
   return mount_at(source.c_str(), target, nullptr, MS_BIND);
 }
 
-Result<Fd> make_node_mounts(const fs::path& folder) {
+Result<Fd> make_node_mounts(const fs::path& folder, const std::vector<std::string>& shown) {
   Result<Fd> made = fail(ErrorKind::kHarness, "not run");
   // A thread of its own: unshare(2) moves the calling thread, and it must not come back.
   std::thread([&] {
@@ -368,12 +369,13 @@ Result<Fd> make_node_mounts(const fs::path& folder) {
       CHAMBER_CHECK(mount_at(nullptr, "/", nullptr, MS_REC | MS_SLAVE));
       CHAMBER_CHECK(mount_at(folder.c_str(), "/node", nullptr, MS_BIND | MS_REC));
       CHAMBER_CHECK(mount_at("tmpfs", "/cell/nodes", "tmpfs", MS_NOSUID | MS_NODEV, "mode=0700"));
+      CHAMBER_CHECK(show_read_only(shown, service_credentials()));
       Fd mounts(open("/proc/thread-self/ns/mnt", O_RDONLY | O_CLOEXEC));
       if (!mounts.valid()) return fail_errno(errno, "opening the mount namespace");
       return mounts;
     }();
   }).join();
-  return std::move(made).context("hiding the other nodes' files from " + folder.filename().string());
+  return std::move(made).context("setting up the mounts of " + folder.filename().string());
 }
 
 }  // namespace chamber

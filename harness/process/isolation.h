@@ -43,7 +43,8 @@ Result<void> write_hosts(const std::vector<std::pair<std::string, std::string>>&
 // Inside: makes `target` show what is in `source`.
 Result<void> bind_folder(const std::filesystem::path& source, const std::filesystem::path& target);
 
-// Inside: a mount namespace in which /node is `folder` and the other nodes' folders can't be seen.
-Result<Fd> make_node_mounts(const std::filesystem::path& folder);
+// Inside: a mount namespace in which /node is `folder` and the other nodes' folders can't be seen. The service
+// user sees the `shown` directories there read-only, even if it may not enter their parents.
+Result<Fd> make_node_mounts(const std::filesystem::path& folder, const std::vector<std::string>& shown = {});
 
 }  // namespace chamber

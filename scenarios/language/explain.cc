@@ -35,6 +35,8 @@ std::string type_text(const ParameterSpec& spec) {
     }
     case ParameterType::kTarget:
       return "target";
+    case ParameterType::kMap:
+      return "map";
     case ParameterType::kBudget:
       break;
   }

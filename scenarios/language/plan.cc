@@ -50,13 +50,18 @@ Shape<Parameters> parameters_shape() {
 }
 
 Shape<ResolvedComponent> component_shape() {
+  const Shape<Declaration> declaration =
+      Object<Declaration>("a service's file")
+          .required("file", &Declaration::file, any_text(), "")
+          .required("text", &Declaration::text, document::text(document::Limits().bytes), "");
   return Object<ResolvedComponent>("a component")
       .required("component", &ResolvedComponent::name, any_text(), "")
       .required("nodes", &ResolvedComponent::nodes, any_count(), "")
       .optional("tolerates", &ResolvedComponent::tolerates, any_count(), "")
       .required("engine", &ResolvedComponent::engine, any_text(), "")
       .required("version", &ResolvedComponent::version, any_text(), "")
-      .required("settings", &ResolvedComponent::settings, parameters_shape(), "");
+      .required("settings", &ResolvedComponent::settings, parameters_shape(), "")
+      .optional("service", &ResolvedComponent::declaration, declaration, "");
 }
 
 Shape<ResolvedStack> stack_shape() {

@@ -99,6 +99,9 @@ Shape<std::string> subject_shape(const CheckSpec& spec, const Vocabulary& vocabu
     case Subject::kFault:
       for (const FaultSpec& fault : vocabulary.faults) names.push_back({fault.name, fault.doc});
       return document::one_of("a fault", names);
+    case Subject::kTest:
+      for (const TestSpec& test : vocabulary.tests) names.push_back({test.name, test.doc});
+      return document::one_of("a test of a service", names);
     case Subject::kLoad:
       break;
   }

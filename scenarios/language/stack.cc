@@ -209,7 +209,8 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
                                 .tolerates = {spec.tolerates ? spec.tolerates(*count->second) : 0, {}},
                                 .engine = {spec.engines.empty() ? spec.name : spec.engines.front().name, {}},
                                 .version = {std::string(kDefaultVersion), {}},
-                                .settings = defaults_of(spec.settings)};
+                                .settings = defaults_of(spec.settings),
+                                .declaration = spec.declaration};
     const auto written = entry.components.find(spec.name);
     if (written != entry.components.end()) {
       component.tolerates = written->second.tolerates.value_or(component.tolerates);

@@ -51,6 +51,7 @@ struct ResolvedComponent {
   Located<std::string> engine;
   Located<std::string> version;  // "default": any that fixtures/servers.yaml allows
   Parameters settings;
+  std::optional<Declaration> declaration = {};  // of a team's own service
 };
 
 struct ResolvedStack {

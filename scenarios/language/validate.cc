@@ -298,6 +298,9 @@ class Validation {
       case Subject::kFault:
         need_fault(name, check.subject.source);
         return;
+      case Subject::kTest:
+        need_component(component_named_by(name), spec.name, check.subject.source);
+        return;
       case Subject::kLoad:
         break;
     }

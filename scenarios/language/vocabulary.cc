@@ -8,6 +8,7 @@
 #include <set>
 
 #include "harness/cell/target_list.h"
+#include "harness/document/json_value.h"
 
 namespace chamber::language {
 namespace {
@@ -74,6 +75,22 @@ std::string_view component_of_node(std::string_view node) {
 }
 
 // A symbolic target or the name of a node.
+Shape<std::string> map_as_text_shape() {
+  const auto read = [](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+    if (node.kind != Node::Kind::kMap) {
+      document::add_unexpected(node, "a map", mistakes);
+      return std::nullopt;
+    }
+    std::string text = document::any_json().read(node, mistakes).value_or(Json()).dump();
+    if (text.size() <= document::kMostMapBytes) return text;
+    mistakes.add(node.source,
+                 fmt::format("the map is {} bytes long; the maximum is {}", text.size(), document::kMostMapBytes));
+    return std::nullopt;
+  };
+  return {"a map", Json{{"type", "object"}, {"additionalProperties", true}}, read,
+          [](const std::string& text) { return Json::parse(text, nullptr, false); }};
+}
+
 Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   const Shape<std::string> by_name = document::one_of("a target", names_of(vocabulary.targets));
   std::vector<std::string> components;
@@ -187,6 +204,8 @@ Shape<ParameterValue> parameter_shape(const ParameterSpec& spec, const Vocabular
       return as_value(document::one_of(fmt::format("a choice for {}", spec.name), spec.choices));
     case ParameterType::kTarget:
       return as_value(target_shape(vocabulary));
+    case ParameterType::kMap:
+      return as_value(map_as_text_shape());
     case ParameterType::kBudget:
       break;
   }

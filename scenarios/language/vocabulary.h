@@ -12,6 +12,7 @@
 
 #include "fixtures/broken/breakages.h"
 #include "harness/cell/capability.h"
+#include "harness/cell/declaration.h"
 #include "harness/document/parameters.h"
 #include "scenarios/language/workload_model.h"
 
@@ -72,6 +73,7 @@ struct ComponentSpec {
   std::string upgraded_server = {};                // the server that the fault `upgrade` replaces; empty: none
   bool tells_time = false;                         // Component::time_of() works, which proves clock skew
   bool monitors = false;                           // it is an AlertSource and watches all the others
+  std::optional<Declaration> declaration = {};     // of a team's own service
 };
 
 struct TargetSpec {
@@ -126,6 +128,15 @@ struct FaultSpec {
   std::string upgraded_server = {};  // the server whose version its parameter `to` gives
   // Whether it undoes acknowledged writes of the workload by design. Not given: never.
   std::function<bool(const Parameters&, const WorkloadSpec&)> rolls_back = {};
+  bool drawn_by_chaos = false;  // a team's own fault that `chamber chaos` may inject
+};
+
+// A team's own test command.
+struct TestSpec {
+  std::string name;       // "keys.smoke"
+  std::string component;  // "keys"
+  std::string doc;
+  std::vector<Requirement> requirements = {};
 };
 
 // What the value beside a check's name is.
@@ -134,6 +145,7 @@ enum class Subject {
   kRole,       // a target with is_role
   kComponent,  // a component of the stack
   kFault,      // a kind of fault or action that is among the faults
+  kTest,       // a TestSpec
 };
 
 struct CheckSpec {
@@ -164,6 +176,7 @@ struct Vocabulary {
   std::vector<FaultSpec> faults;
   std::vector<CheckSpec> checks;
   std::vector<BudgetSpec> budgets;
+  std::vector<TestSpec> tests = {};
 
   // Null when there is no such name.
   [[nodiscard]] const ComponentSpec* component(std::string_view name) const;

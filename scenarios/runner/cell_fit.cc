@@ -12,6 +12,10 @@ Result<void> require_same_settings(const RunRequest& request) {
   for (const auto& [component, instance] : stack.instances) {
     const auto there = request.platform.stack().instances.find(component);
     if (there == request.platform.stack().instances.end()) continue;
+    if (instance.declaration && instance.declaration != there->second.declaration) {
+      return fail(ErrorKind::kHarness, "not run: {} was changed after this cell was created; run without --in",
+                  instance.declaration->file);
+    }
     const auto accept = find_definition(request.platform.definitions(), component)->accept_difference;
     for (const auto& [name, value] : instance.settings.all()) {
       const std::string made = language::text_of(there->second.settings, name);

@@ -156,6 +156,7 @@ class Run {
     RoleWatch roles(request_.platform, *recorder_, watched_roles(request_.platform, plan_));
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
     AlertWatch alerts(request_.platform, *recorder_);
+    const auto observers = CHAMBER_TRY(start_observers());
     for (Part& part : parts_) {
       part.loop =
           std::make_unique<load::OpenLoop>(*part.workload, options_of(*part.entry, plan_), recorder_.get(), numbers_);
@@ -195,6 +196,24 @@ class Run {
     disks.finish();
     alerts.finish();
     request_.progress("final", "running the final reads");
+    CHAMBER_CHECK(read_at_last());
+    for (const auto& observer : observers) CHAMBER_CHECK(observer->finish());
+    return {};
+  }
+
+  Result<std::vector<std::unique_ptr<Observer>>> start_observers() {
+    std::vector<std::unique_ptr<Observer>> observers;
+    const ObserverRequest request{plan_, request_.platform, *recorder_, request_.stop, request_.progress};
+    for (const Definition& definition : request_.platform.definitions()) {
+      if (request_.platform.component_of(definition.spec.name) == nullptr) continue;
+      for (const StartObserver& start : definition.observers) {
+        if (auto observer = CHAMBER_TRY(start(request))) observers.push_back(std::move(observer));
+      }
+    }
+    return observers;
+  }
+
+  Result<void> read_at_last() {
     return side_by_side(parts_, [this](Part& part) -> Result<void> {
       load::Session session(recorder_.get(), part.workload->name(), numbers_);
       const auto finished = part.workload->finish(session, request_.stop, Deadline::in(kFinish));

@@ -14,8 +14,10 @@ Result<void> add_instance(const ResolvedComponent& component, TeamsFiles files, 
   const Definition* const definition = find_definition(definitions(), component.name);
   if (definition == nullptr) return fail(ErrorKind::kInput, "there is no component {}", component.name);
   const ComponentSpec& spec = definition->spec;
-  Instance instance{
-      .nodes = static_cast<int>(*component.nodes), .engine = *component.engine, .settings = component.settings};
+  Instance instance{.nodes = static_cast<int>(*component.nodes),
+                    .engine = *component.engine,
+                    .settings = component.settings,
+                    .declaration = component.declaration};
   if (!component.version.source.is_default()) {
     // A server is named like its engine. With "auto" the version is that of the first real engine.
     cell.versions[*component.engine == "auto" ? spec.engines.at(1).name : *component.engine] = *component.version;
@@ -64,7 +66,7 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   if (stack.kubernetes_version) cell.versions["kubernetes"] = **stack.kubernetes_version;
   for (const ResolvedComponent& component : stack.components) CHAMBER_CHECK(add_instance(component, files, cell));
   for (auto& [name, instance] : cell.instances) {
-    const auto servers = find_definition(definitions(), name)->servers;
+    const auto& servers = find_definition(definitions(), name)->servers;
     instance.servers = servers != nullptr ? servers(cell) : std::vector{ServerNeed{{instance.engine}}};
   }
   return cell;

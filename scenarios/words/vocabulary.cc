@@ -1,3 +1,6 @@
+#include <map>
+#include <mutex>
+
 #include "fixtures/registry/registry.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
@@ -23,6 +26,7 @@ Vocabulary collect_words() {
     if (!definition.is_add_on()) words.components.push_back(definition.spec);
     words.targets.insert(words.targets.end(), definition.targets.begin(), definition.targets.end());
     words.budgets.insert(words.budgets.end(), definition.budgets.begin(), definition.budgets.end());
+    words.tests.insert(words.tests.end(), definition.tests.begin(), definition.tests.end());
     for (const WorkloadDefinition& workload : definition.workloads) words.workloads.push_back(workload.spec);
     for (const ActionDefinition& action : definition.actions) words.faults.push_back(action.spec);
   }
@@ -34,8 +38,13 @@ Vocabulary collect_words() {
 }  // namespace
 
 const Vocabulary& standard_vocabulary() {
-  static const Vocabulary kWords = collect_words();
-  return kWords;
+  // One for each state of the registry, so that references to an earlier one stay valid.
+  static std::map<const Definitions*, Vocabulary> made;
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
+  const auto [entry, is_new] = made.try_emplace(&definitions());
+  if (is_new) entry->second = collect_words();
+  return entry->second;
 }
 
 std::vector<std::string> components_that(bool (*holds)(const ComponentSpec& component)) {

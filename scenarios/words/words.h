@@ -6,7 +6,7 @@
 
 namespace chamber::language {
 
-// All of them.
+// All of them, with those of the services that are in use (fixtures/registry/registry.h).
 [[nodiscard]] const Vocabulary& standard_vocabulary();
 
 // The faults that can be done to any node; their implementations are in chaos/.
