@@ -235,6 +235,8 @@ void add_doctor_command(CLI::App& app, Arguments& a) {
           ->type_name("FILE");
   doctor->add_flag("--no-cluster", a.doctor.no_cluster, "With --on: only render the platform, without Docker")
       ->needs(on);
+  doctor->add_option("service", a.doctor.service, "Start this service of yours instead, and try each operation once")
+      ->type_name("SERVICE");
 }
 
 void add_init_command(CLI::App& app, Arguments& a) {
@@ -246,6 +248,9 @@ void add_init_command(CLI::App& app, Arguments& a) {
   init->add_option("--charts", a.init.charts, "With --from: a directory with local copies of remote charts")
       ->type_name("FOLDER")
       ->needs(from);
+  init->add_option("--service", a.init.service, "Create the file and a first scenario for a service of your own")
+      ->type_name("NAME")
+      ->excludes(from);
 }
 
 }  // namespace

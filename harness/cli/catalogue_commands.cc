@@ -8,6 +8,7 @@
 
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/servers/table.h"
+#include "fixtures/service/file/service_file.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/session/client/cell_client.h"
@@ -92,16 +93,17 @@ Result<int> list(const CommonOptions& options, const std::string& kind, bool mar
 Result<std::string> schema_of(const std::string& name, const language::Vocabulary& vocabulary) {
   if (name == "scenario") return language::scenario_schema(vocabulary);
   if (name == "part") return language::part_schema(vocabulary);
+  if (name == "service") return service::service_schema();
   if (name == "matrix") return matrix::matrix_schema();
   if (name == "environments") return matrix::environments_schema();
   if (name == "gate") return gate_schema();
   if (name == "result") return result_schema();
   if (name == "matrix-result") return matrix::matrix_result_schema();
   if (name == "gate-result") return gate_result_schema();
-  return fail(
-      ErrorKind::kInput,
-      "there is no schema '{}'; use scenario, part, matrix, environments, gate, result, matrix-result or gate-result",
-      name);
+  return fail(ErrorKind::kInput,
+              "there is no schema '{}'; use scenario, part, service, matrix, environments, gate, result, matrix-result "
+              "or gate-result",
+              name);
 }
 
 Result<int> describe(const DescribeOptions& options) {

@@ -7,6 +7,7 @@
 
 #include "chaos/draw.h"
 #include "chaos/shrink.h"
+#include "fixtures/registry/services.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
@@ -184,6 +185,7 @@ Result<int> replay(const ReplayOptions& options) {
   // A plan is larger than any scenario may be.
   const std::string text = CHAMBER_TRY(document::read_text(file, {.bytes = 16 << 20}));
   const auto plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
+  CHAMBER_CHECK(use_services_of(plan.stack));
   Progress progress(style_of(options.common), options.common.verbose);
   const PlanRun run{.common = options.common,
                     .plan = plan,

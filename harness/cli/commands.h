@@ -89,8 +89,9 @@ int mutants_command(const SelftestCommandOptions& options);
 int render_command(const std::string& on, const std::string& stack);
 
 struct DoctorOptions {
-  std::string on;           // a platform file to examine; empty: the machine
-  bool no_cluster = false;  // only render it
+  std::string on;            // a platform file to examine; empty: the machine
+  bool no_cluster = false;   // only render it
+  std::string service = {};  // a service of the team to start and try; `on` is then where
 };
 int doctor_command(const CommonOptions& options, const DoctorOptions& doctor);
 int servers_command(const CommonOptions& options);
@@ -119,6 +120,7 @@ struct InitOptions {
   std::string ci;                     // github, gitlab or nothing
   std::filesystem::path from = {};    // a repository in which to find the platform
   std::filesystem::path charts = {};  // a directory with local copies of its charts
+  std::string service = {};           // the name of a service to begin
 };
 // Begins a team's own folder, .chamber, in the current one.
 int init_command(const InitOptions& options);

@@ -15,6 +15,7 @@
 #include "harness/base/proc.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/doctor_of_platform.h"
+#include "harness/cli/doctor_of_service.h"
 #include "harness/process/isolation.h"
 #include "harness/process/start_diagnosis.h"
 #include "harness/session/cells.h"
@@ -166,6 +167,7 @@ const char* label_of(Health health) {
 }  // namespace
 
 int doctor_command(const CommonOptions& options, const DoctorOptions& doctor) {
+  if (!doctor.service.empty()) return finish(doctor_of_service(options, doctor));
   if (!doctor.on.empty()) return doctor_of_platform(options, doctor);
   std::vector<Diagnosis> findings{try_namespaces(options),
                                   look_at_rights(),

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/registry/services.h"
 #include "harness/check/judge.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/model_guess.h"
@@ -77,6 +78,7 @@ Result<int> judge(const JudgeCommandOptions& options) {
 Result<int> judge_run(const JudgeCommandOptions& options) {
   const fs::path plan_file = options.path / "plan.json";
   auto plan = CHAMBER_TRY(language::plan_from_json(CHAMBER_TRY(document::read_text(plan_file)), plan_file.string()));
+  CHAMBER_CHECK(use_services_of(plan.stack));
   if (options.has_time_limit) plan.timeouts.check.value = options.judge.limits.time;
   if (options.has_memory_limit) std::fputs("warning: --memory-limit applies only with --model\n", stderr);
   Report report = CHAMBER_TRY(load_report(options.path));

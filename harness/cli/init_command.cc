@@ -2,9 +2,11 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <regex>
 
 #include "fixtures/kubernetes/sources/survey/survey.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/service/file/validate.h"
 #include "harness/base/home.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/new_command.h"
@@ -101,6 +103,21 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   return {};
 }
 
+Result<void> init_service(const std::string& name, const fs::path& ready, const fs::path& folder) {
+  if (const std::string problem = service::name_problem(name, built_in_definitions()); !problem.empty())
+    return fail(ErrorKind::kInput, "--service: {}", problem);
+  const auto text_for_it = [&](const char* file) -> Result<std::string> {
+    return std::regex_replace(CHAMBER_TRY(document::read_text(ready / "service" / file)), std::regex("SERVICE"), name);
+  };
+  const fs::path file = folder / "services" / (name + ".yaml");
+  CHAMBER_CHECK(write_new(file, schema_line(file, "service.json") + CHAMBER_TRY(text_for_it("service.yaml"))));
+  CHAMBER_CHECK(write_new(folder / "scenarios/ours" / (name + "-survives-failover.yaml"),
+                          CHAMBER_TRY(text_for_it("scenario.yaml"))));
+  say(fmt::format("Next: edit {1}, then\n  chamber doctor {0}\n  chamber run {0}-survives-failover\n", name,
+                  shown(file)));
+  return {};
+}
+
 Result<void> init(const InitOptions& options) {
   if (!options.ci.empty() && options.ci != "github" && options.ci != "gitlab") {
     return fail(ErrorKind::kInput, "--ci is '{}'; use github or gitlab", options.ci);
@@ -108,7 +125,8 @@ Result<void> init(const InitOptions& options) {
   const fs::path ready = home_folder() / "ci/init";
   const fs::path folder = CHAMBER_TRY(folder_to_begin());
   if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, ready, folder));
-  if (!options.from.empty() && options.ci.empty()) return {};
+  if (!options.service.empty()) CHAMBER_CHECK(init_service(options.service, ready, folder));
+  if ((!options.from.empty() || !options.service.empty()) && options.ci.empty()) return {};
   for (const char* const file : {"scenarios/ours/vault-leader-killed.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
     CHAMBER_CHECK(copy_new(ready / file, folder / file));

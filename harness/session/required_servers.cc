@@ -2,7 +2,9 @@
 
 #include <functional>
 
+#include "fixtures/registry/services.h"
 #include "fixtures/servers/locate.h"
+#include "fixtures/service/host_programs.h"
 #include "harness/base/home.h"
 
 namespace chamber {
@@ -34,6 +36,11 @@ Result<std::vector<fs::path>> visible_paths(const GivenServers& given) {
   const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
   std::vector<fs::path> servers = servers::given_paths(catalogue, surroundings);
   servers.push_back(surroundings.cache);
+  for (const service::ServiceFile& file : services_in_use()) {
+    // A missing directory is an error only in a cell that has this service.
+    const auto shown = service::host_paths(file, CHAMBER_TRY(service::repository_root()));
+    if (shown) servers.insert(servers.end(), shown->directories.begin(), shown->directories.end());
+  }
   for (fs::path& path : servers) {
     std::error_code forbidden;  // what this user may not look at isn't there for its cells
     if (fs::exists(path, forbidden)) paths.push_back(std::move(path));

@@ -1,4 +1,6 @@
 #include <CLI/CLI.hpp>
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
@@ -7,6 +9,7 @@
 #include "fixtures/kind/cluster/cluster_keeper.h"
 #include "fixtures/kind/kind_hosts.h"
 #include "fixtures/kind/packets/packet_holder.h"
+#include "fixtures/registry/services.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"
@@ -68,8 +71,18 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
   return std::nullopt;
 }
 
+// The other commands must work while a service's file has a mistake: they clean up, or read what is stored.
+bool reads_services(const std::string& command) {
+  const std::array commands{"run",    "chaos",   "up",   "matrix",   "selftest", "render",
+                            "doctor", "servers", "list", "describe", "new"};
+  return std::ranges::find(commands, command) != commands.end();
+}
+
 int dispatch(const CLI::App& app, Arguments& a) {
   const std::string name = app.get_subcommands().front()->get_name();
+  if (reads_services(name)) {
+    if (const auto used = chamber::use_project_services(); !used) return chamber::report_error(used.error());
+  }
   if (name == "run") {
     a.run.common = a.common;
     if (app.get_subcommand("run")->count("--seed") > 0) a.run.seed = a.seed;
@@ -141,6 +154,8 @@ int main(int argc, char** argv) {
   add_commands(app, arguments);
   // `chamber complete -- WORDS…`: another command line, which is not to be parsed as one.
   if (words.size() > 1 && words[0] == "complete" && words[1] == "--") {
+    // A completion must not print errors; with a mistake in a file it offers the built-in names.
+    static_cast<void>(chamber::use_project_services());
     return chamber::complete_command(app, {words.begin() + 2, words.end()});
   }
   if (has_stray_password(words)) {

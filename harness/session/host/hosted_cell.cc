@@ -7,6 +7,8 @@
 #include <thread>
 
 #include "fixtures/registry/registry.h"
+#include "fixtures/registry/services.h"
+#include "fixtures/service/workloads/definitions.h"
 #include "harness/base/secrets.h"
 #include "harness/document/json_value.h"
 #include "harness/session/run_artifacts.h"
@@ -31,6 +33,13 @@ Result<std::string> whole_file(const Fd& file) {
   }
 }
 
+Result<json> try_service(Platform& platform, const std::function<void(const json&)>& tell, const std::string& service,
+                         const std::stop_token& stop) {
+  const auto log = [&](const std::string& line) { tell({{"event", "tried"}, {"text", secrets().redact(line)}}); };
+  CHAMBER_CHECK(service::try_workloads(platform, service, log, {stop, Deadline::in(std::chrono::minutes(10))}));
+  return json{{"done", true}};
+}
+
 }  // namespace
 
 Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, const std::stop_token& stop) {
@@ -42,6 +51,7 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
   if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
   if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
   if (what == "status") return status();
+  if (what == "try") return try_service(*platform_, tell, request.at("service"), stop);
   if (what == "exec") return exec(message);
   if (what == "down") return down();
   return fail(ErrorKind::kHarness, "the cell does not know '{}'", what);
@@ -56,6 +66,7 @@ Result<json> HostedCell::open(const Message& message) {
   for (const json& found : request.value("found", json::array())) {
     options.found.push_back(CHAMBER_TRY(document::read_json(found_shape(), found)));
   }
+  CHAMBER_CHECK(use_services_of(options.stack));
   substrate_ = CHAMBER_TRY(driver_.open(message, resources_, options));
   platform_ = CHAMBER_TRY(Platform::create(definitions(), options, *substrate_));
   return json{{"done", true}, {"ca", platform_->ca_pem()}};

@@ -1,0 +1,11 @@
+name: SERVICE-survives-failover
+about: When the PostgreSQL primary's host is lost, SERVICE loses no write and serves again soon after the failover.
+stack: {postgres: 3, SERVICE: 2}
+load:
+  - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
+faults:
+  - {at: 5s, do: kill, target: postgres.primary, for: 15s}
+duration: 30s
+checks:
+  - {roles_changed: postgres.primary}
+  - {outage: SERVICE.api, at_most: patroni.failover_budget}
