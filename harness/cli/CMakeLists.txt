@@ -38,3 +38,4 @@ target_compile_definitions(chamber_cli_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_
 add_dependencies(chamber_cli_itests chamber)
 add_subdirectory(on_kind)
 add_subdirectory(platforms)
+add_subdirectory(services)
