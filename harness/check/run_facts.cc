@@ -93,11 +93,10 @@ CheckResult check_faults_proved(const History& history) {
   const std::vector<Window> faults = fault_windows(history);
   std::size_t proved = 0;
   for (const Window& fault : faults) {
-    const auto measurement = std::find_if(history.events.begin(), history.events.end(), [&](const Event& event) {
-      const bool measured = event.kind == EventKind::kFaultProved || event.kind == EventKind::kFaultNotProved;
-      return measured && event.subject == fault.what && event.at >= fault.from && event.at <= fault.to;
-    });
-    if (measurement == history.events.end()) {
+    // A proof is withdrawn when it still holds after the fault was undone.
+    const Event* measurement = event_of(history, fault, EventKind::kFaultNotProved);
+    if (measurement == nullptr) measurement = event_of(history, fault, EventKind::kFaultProved);
+    if (measurement == nullptr) {
       result.evidence.push_back(fmt::format("{} at {}: was not measured", fault.what, history.when(fault.from)));
       continue;
     }

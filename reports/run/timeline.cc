@@ -6,6 +6,7 @@
 
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
+#include "harness/check/service/passes.h"
 #include "harness/history/reader.h"
 
 namespace chamber {
@@ -126,7 +127,9 @@ std::vector<Mark> marks_of(const History& about) {
     const double at = since_s(about.origin, event.at);
     if (event.kind == EventKind::kPhase) marks.push_back({at, event.subject + " " + event.detail});
     if (event.kind == EventKind::kBroken) marks.push_back({at, "broken: " + event.detail});
-    if (event.kind == EventKind::kNote && !event.subject.starts_with(kDiskUseNote) && event.subject != kAlertsSeen) {
+    const bool is_for_a_check = event.subject.starts_with(kDiskUseNote) || event.subject.starts_with(kTestRoundNote) ||
+                                event.subject == kAlertsSeen;
+    if (event.kind == EventKind::kNote && !is_for_a_check) {
       marks.push_back({at, event.detail.empty() ? event.subject : event.subject + ": " + event.detail});
     }
   }

@@ -8,6 +8,7 @@
 #include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
+#include "harness/check/service/passes.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/mutants/workload_model.h"
@@ -169,10 +170,21 @@ class Simulation {
     return only == nullptr ? "unavailable" : language::comma_separated(to_text(only->value)).front();
   }
 
+  void add_test_rounds(const std::string& test, Instant last) {
+    const auto add = [&](Instant when, TestRound::Stage stage) {
+      event(when, EventKind::kNote, std::string(kTestRoundNote) + test,
+            TestRound{.stage = stage, .judgement = Judgement::kPass}.text());
+    };
+    add(history_.origin - milliseconds(1), TestRound::Stage::kFirst);
+    for (const Window& fault : proven_) add(fault.from, TestRound::Stage::kRepeated);
+    add(last, TestRound::Stage::kLast);
+  }
+
   // The facts that the runner and the actions record for checks that are not about operations.
   Result<void> add_observations(const CheckEntry& check) {
     const Instant last_look = end_ + *plan_.settle;
     if (check.kind == "upheld") event(last_look, EventKind::kHeld, *check.subject, "simulated");
+    if (check.kind == "passes") add_test_rounds(*check.subject, last_look);
     if (check.kind == "disk_use") {
       event(last_look, EventKind::kNote, fmt::format("{}{}-0", kDiskUseNote, *check.subject),
             DiskReading{1, "data", 1}.text());

@@ -40,6 +40,16 @@ std::vector<FaultKind> fault_kinds_on(const SubstrateLimits& substrate, const la
     if (kind.drawing) kind.drawing->components = spec.only_for;
     possible.push_back(std::move(kind));
   }
+  for (const language::FaultSpec& own : vocabulary.faults) {
+    if (!own.drawn_by_chaos) continue;
+    const Drawing drawing{.shortest = std::chrono::seconds(4),
+                          .longest = std::chrono::seconds(12),
+                          .aftermath = std::chrono::seconds(15),
+                          .calm = 2,
+                          .rough = 3,
+                          .components = own.only_for};
+    possible.push_back({.name = own.name, .about = own.doc, .drawing = drawing});
+  }
   return possible;
 }
 

@@ -7,6 +7,7 @@
 
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
+#include "harness/check/service/driver_conduct.h"
 #include "harness/check/service/service_restored.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/invariants.h"
@@ -107,6 +108,13 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   std::ranges::move(unlisted_checks(plan, budgets, stop), std::back_inserter(checks));
   if (breaks_harness(plan, "check_throws") && !checks.empty()) {
     checks.front().run = [](const History&) -> CheckResult { throw std::runtime_error("broken on purpose"); };
+  }
+  for (const language::LoadEntry& entry : plan.load) {
+    for (Check& check : checks) {
+      const bool is_about_it = (check.name + " ").find(" " + *entry.name() + " ") != std::string::npos;
+      if (is_about_it) check = unless_driver_broken(std::move(check), *entry.name());
+    }
+    checks.push_back(driver_conduct_check(*entry.name()));
   }
   if (!plan.faults.empty()) {
     checks.push_back({"faults proved", check_faults_proved});

@@ -347,6 +347,12 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   static_cast<void>(sleep_until(begin_ + entry.end(), request_.stop));  // a stop ends the fault now
   recorder_.event(EventKind::kFaultUndo, subject, "");
   Result<std::string> undone = undo(fault);
+  // A team's own undo that does not work makes the run inconclusive. Any other error is the harness's, and ends it.
+  if (!undone && undone.error().kind() == ErrorKind::kInput) {
+    recorder_.event(EventKind::kFaultNotProved, subject, undone.error().message());
+    outcome.proof.clear();
+    undone = "not undone: " + undone.error().message();
+  }
   recorder_.event(EventKind::kFaultEnd, subject, undone ? *undone : undone.error().message());
   {
     const std::lock_guard lock(mutex_);

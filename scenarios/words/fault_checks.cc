@@ -5,6 +5,8 @@
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/lost_since.h"
 #include "harness/check/service/alerted.h"
+#include "harness/check/service/passes.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -136,6 +138,24 @@ CheckWord lost_since_word() {
           lost_since};
 }
 
+Result<std::vector<Check>> passes(const CheckRequest& request) {
+  const PassesOptions options{request.subject(), CHAMBER_TRY(when_of(request.entry))};
+  const std::string when = options.when == When::kAlways ? "" : " " + text_of(request.entry.parameters, "when");
+  return std::vector<Check>{
+      {request.name() + when, [options](const History& history) { return check_passes(history, options); }}};
+}
+
+CheckWord passes_word() {
+  ParameterSpec when = when_parameter();
+  when.doc = "The rounds of the test that count.";
+  return {{.name = "passes",
+           .doc = "A test command of your own service passes. It runs before, during and after the load.",
+           .subject = Subject::kTest,
+           .parameters = {when}},
+          passes,
+          kOfService};
+}
+
 }  // namespace
 
 std::vector<CheckWord> fault_checks() {
@@ -152,7 +172,8 @@ std::vector<CheckWord> fault_checks() {
             .needs_fault = true},
            of_subject(check_upheld)},
           alerted_word(),
-          lost_since_word()};
+          lost_since_word(),
+          passes_word()};
 }
 
 }  // namespace chamber::language

@@ -1,0 +1,50 @@
+#include "harness/check/service/driver_conduct.h"
+
+#include <algorithm>
+#include <sstream>
+#include <vector>
+
+namespace chamber {
+namespace {
+
+std::vector<std::string> driver_offences(const History& history, const std::string& workload) {
+  std::vector<std::string> offences;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kNote || event.subject != workload) continue;
+    std::istringstream lines(event.detail);
+    for (std::string line; std::getline(lines, line);) {
+      if (line.starts_with(kDriverBroken) || line.starts_with(kDriverHung)) offences.push_back(line);
+    }
+  }
+  return offences;
+}
+
+}  // namespace
+
+Check driver_conduct_check(const std::string& workload) {
+  const auto run = [workload](const History& history) {
+    CheckResult result;
+    result.evidence = driver_offences(history, workload);
+    result.summary = result.evidence.at(0);
+    result.evidence.erase(result.evidence.begin());
+    return result;
+  };
+  return {.name = "driver " + workload, .run = run, .applies = [workload](const History& history) {
+            return !driver_offences(history, workload).empty();
+          }};
+}
+
+Check unless_driver_broken(Check check, const std::string& workload) {
+  check.run = [run = std::move(check.run), workload](const History& history) {
+    CheckResult result = run(history);
+    const auto is_broken = [](const std::string& offence) { return offence.starts_with(kDriverBroken); };
+    if (result.judgement == Judgement::kFail && std::ranges::any_of(driver_offences(history, workload), is_broken)) {
+      result.judgement = Judgement::kInconclusive;
+      result.summary = "would fail, but the driver is broken: " + result.summary;
+    }
+    return result;
+  };
+  return check;
+}
+
+}  // namespace chamber

@@ -1,0 +1,165 @@
+#include "harness/check/service/passes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+namespace chamber {
+namespace {
+
+constexpr std::array<std::string_view, 3> kRoundStages = {"first", "repeated", "last"};
+
+struct RecordedRound : TestRound {
+  Instant start;
+  [[nodiscard]] Instant end() const { return start + took; }
+};
+
+// It throws for a note that is no round, which makes the check inconclusive.
+RecordedRound round_in(const Event& event) {
+  const nlohmann::json note = nlohmann::json::parse(event.detail);
+  RecordedRound round;
+  round.start = event.at;
+  for (const auto stage : {TestRound::Stage::kFirst, TestRound::Stage::kLast}) {
+    if (note.at("stage").get<std::string>() == kRoundStages.at(static_cast<std::size_t>(stage))) round.stage = stage;
+  }
+  for (const Judgement judgement : {Judgement::kPass, Judgement::kFail}) {
+    if (note.at("result").get<std::string>() == to_string(judgement)) round.judgement = judgement;
+  }
+  round.took = Duration(note.at("took_ns").get<std::int64_t>());
+  round.summary = note.at("summary").get<std::string>();
+  if (note.contains("cases")) round.cases = note["cases"].get<std::uint64_t>();
+  round.failures = note.value("failures", std::vector<std::string>());
+  return round;
+}
+
+// From each fault's proof to the start of its removal.
+std::vector<Window> proven_stretches(const History& history) {
+  std::vector<Window> stretches;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kFaultProved) stretches.push_back({event.at, kNever, event.subject});
+    if (event.kind != EventKind::kFaultUndo && event.kind != EventKind::kFaultEnd) continue;
+    const auto open = std::ranges::find_if(
+        stretches, [&](const Window& stretch) { return stretch.to == kNever && stretch.what == event.subject; });
+    if (open != stretches.end()) open->to = event.at;
+  }
+  return stretches;
+}
+
+class RoundJudge {
+ public:
+  RoundJudge(const History& history, const PassesOptions& options)
+      : history_(history), when_(options.when), faults_(fault_windows(history)) {
+    for (Window& fault : faults_) fault.to += kRecoveryMargin;
+    const std::string subject = std::string(kTestRoundNote) + options.test;
+    for (const Event& event : history.events) {
+      if (event.kind == EventKind::kNote && event.subject == subject) rounds_.push_back(round_in(event));
+    }
+  }
+
+  CheckResult judge() {
+    const auto early =
+        select([&](const auto& round) { return is_early(round) && round.judgement != Judgement::kPass; });
+    if (!early.empty()) {
+      return conclude(Judgement::kInconclusive, "the test does not pass before any fault: " + early.front()->summary,
+                      early);
+    }
+    const auto counted = select([&](const auto& round) { return counts(round); });
+    for (const Judgement judgement : {Judgement::kFail, Judgement::kInconclusive}) {
+      const auto found = select([&](const auto& round) { return counts(round) && round.judgement == judgement; });
+      if (found.empty()) continue;
+      const char* const how = judgement == Judgement::kFail ? "failed" : "had no result";
+      return conclude(judgement,
+                      fmt::format("{} of {} rounds {}: {}", found.size(), counted.size(), how, found.front()->summary),
+                      found);
+    }
+    if (const std::string_view gap = what_is_missing(); !gap.empty())
+      return conclude(Judgement::kInconclusive, std::string(gap), {});
+    std::uint64_t cases = 0;
+    for (const RecordedRound* round : counted) cases += round->cases.value_or(0);
+    const std::string basis =
+        cases == 0 ? "by their exit codes; there is no JUnit report" : fmt::format("with {} test cases", cases);
+    return conclude(Judgement::kPass, fmt::format("{} rounds passed, {}", counted.size(), basis), {});
+  }
+
+ private:
+  using Rounds = std::vector<const RecordedRound*>;
+
+  [[nodiscard]] Rounds select(const std::function<bool(const RecordedRound&)>& fits) const {
+    Rounds selected;
+    for (const RecordedRound& round : rounds_) {
+      if (fits(round)) selected.push_back(&round);
+    }
+    return selected;
+  }
+
+  [[nodiscard]] bool is_early(const RecordedRound& round) const {
+    return round.stage == TestRound::Stage::kFirst || (!faults_.empty() && round.end() < faults_.front().from);
+  }
+
+  // Null when the round ran outside every fault and its recovery.
+  [[nodiscard]] const Window* fault_during(const RecordedRound& round) const {
+    if (round.stage != TestRound::Stage::kRepeated) return nullptr;
+    const auto found =
+        std::ranges::find_if(faults_, [&](const Window& fault) { return fault.overlaps(round.start, round.end()); });
+    return found == faults_.end() ? nullptr : &*found;
+  }
+
+  [[nodiscard]] bool counts(const RecordedRound& round) const {
+    return when_ == When::kAlways || (fault_during(round) != nullptr) == (when_ == When::kDuringFault);
+  }
+
+  [[nodiscard]] std::string_view what_is_missing() const {
+    if (rounds_.empty() || rounds_.front().stage != TestRound::Stage::kFirst) return "the first round is missing";
+    if (rounds_.back().stage != TestRound::Stage::kLast) return "the round after recovery is missing";
+    if (when_ != When::kDuringFault) return "";
+    // A round that only ends inside a fault may have done all its work before it.
+    for (const Window& proven : proven_stretches(history_)) {
+      const auto meets_it = [&](const RecordedRound& round) {
+        return round.start <= proven.to && (round.start >= proven.from || round.end() >= proven.to);
+      };
+      if (std::ranges::any_of(rounds_, meets_it)) return "";
+    }
+    return "no round ran during a proven fault; lengthen the fault, or shorten the test's `every`";
+  }
+
+  [[nodiscard]] CheckResult conclude(Judgement judgement, std::string summary, const Rounds& shown) const {
+    CheckResult result;
+    result.judgement = judgement;
+    result.summary = std::move(summary);
+    result.operations = select([&](const auto& round) { return counts(round); }).size();
+    for (const RecordedRound* round : shown) {
+      if (result.evidence.size() >= kMostEvidence) break;
+      const Window* const fault = fault_during(*round);
+      result.evidence.push_back(fmt::format("the round at {}{} took {}: {}", history_.when(round->start),
+                                            fault == nullptr ? "" : ", during " + fault->what + ",", human(round->took),
+                                            round->summary));
+      for (const std::string& failure : round->failures) result.evidence.push_back("failed: " + failure);
+    }
+    return result;
+  }
+
+  const History& history_;
+  When when_;
+  std::vector<Window> faults_;  // with their recovery
+  std::vector<RecordedRound> rounds_;
+};
+
+}  // namespace
+
+std::string TestRound::text() const {
+  nlohmann::json note{{"stage", kRoundStages.at(static_cast<std::size_t>(stage))},
+                      {"result", to_string(judgement)},
+                      {"took_ns", took.count()},
+                      {"summary", summary}};
+  if (cases) note["cases"] = *cases;
+  if (!failures.empty()) note["failures"] = failures;
+  return note.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+CheckResult check_passes(const History& history, const PassesOptions& options) {
+  return RoundJudge(history, options).judge();
+}
+
+}  // namespace chamber
