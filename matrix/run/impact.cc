@@ -38,6 +38,10 @@ bool has_passed(const json& check) {
   return check.at("judgement") == "pass" && check.value("not_enforced", "").empty();
 }
 
+bool never_came_back(const json& check) {
+  return check.at("check").get<std::string>().starts_with("service restored ") && check.at("judgement") == "fail";
+}
+
 // Returns true when there was downtime.
 bool add_downtime(const json& checks, Impact& impact) {
   constexpr std::string_view kOutage = "outage ";
@@ -49,7 +53,7 @@ bool add_downtime(const json& checks, Impact& impact) {
       impact.downtime.push_back(fmt::format("{}: {}", name.substr(kOutage.size()), summary));
       const json budget = check.value("budget", json());
       was_down = was_down || (budget.is_object() && budget.at("observed").get<double>() > 0);
-    } else if (name.starts_with("service restored ") && check.at("judgement") == "fail") {
+    } else if (never_came_back(check)) {
       impact.downtime.push_back(fmt::format("{} failed: {}", name, summary));
       was_down = true;
     }
@@ -73,7 +77,9 @@ bool add_data_loss(const json& checks, Impact& impact) {
         fmt::format("{}{}: {}", is_unknown ? "unknown; " : "", name, check.at("summary").get<std::string>()));
     is_lost = is_lost || check.at("judgement") == "fail";
   }
-  if (is_checked && impact.data_lost.empty()) impact.data_lost.emplace_back("none");
+  const bool stayed_down = std::ranges::any_of(checks, never_came_back);
+  if (is_checked && impact.data_lost.empty())
+    impact.data_lost.emplace_back(stayed_down ? "unknown; the service did not come back" : "none");
   return is_lost;
 }
 

@@ -71,5 +71,11 @@ TEST_F(ImpactOfRun, AnUndecidedOrUnenforcedCheckIsNotReportedAsNoLoss) {
   EXPECT_THAT(impact.downtime, ElementsAre("service restored postgres.append failed: no append was served"));
 }
 
+TEST_F(ImpactOfRun, DataOfAServiceThatStayedDownIsUnknown) {
+  add_check("linearizable vault.register", "pass", "there is an order");
+  add_check("service restored vault.register", "fail", "no write was served");
+  EXPECT_THAT(impact_of(result_).data_lost, ElementsAre("unknown; the service did not come back"));
+}
+
 }  // namespace
 }  // namespace chamber::matrix

@@ -157,6 +157,8 @@ std::string last_words(const std::filesystem::path& log) {
     if (line.empty()) continue;
     last = line;
     if (line.starts_with("chamber: ")) own = line.substr(9);
+    // A message quotes the output of a tool like this.
+    if (line.starts_with("  | ") && !own.empty()) own += " " + line.substr(4);
   }
   return own.empty() ? last : own;
 }
