@@ -75,6 +75,11 @@ class Docker(Machine):
                 self.assertFalse(packages & DOCKER_PACKAGES)
                 self.assertLessEqual({"containerd", "debootstrap", "debian-archive-keyring"}, packages)
 
+    def test_in_ci_a_bare_client_gets_a_daemon(self):
+        self.machine(DEBIAN_13, programs=["docker"])
+        self.assertEqual(self.call("deps", "--kind", CI="true").returncode, 0)
+        self.assertEqual(set((self.folder / "apt-calls").read_text().split()) & DOCKER_PACKAGES, {"docker.io"})
+
     def test_the_containerd_of_docker_ce_is_kept(self):
         self.machine(installed=["docker-ce", "containerd.io,containerd, runc (= 1.1)"])
         self.assertFalse(self.installs("--kind") & {"containerd", "runc", *DOCKER_PACKAGES})
