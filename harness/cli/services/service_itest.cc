@@ -68,7 +68,7 @@ TEST_F(OwnService, PassesWithEveryModelAndIsJudgedAgainWithoutItsFile) {
   const Ended ended = run("killed");
   ASSERT_EQ(ended.code, 0) << ended.out << ended.err;
   for (const char* check : {"linearizable my-store.items", "no_lost_acks my-store.lists", "no_lost_acks my-store.todos",
-                            "credentials_live my-store.keys", "no secret leaked"})
+                            "credentials_live my-store.keys", "no_secret_leaked"})
     EXPECT_EQ(judgement_of(check), "pass") << check;
   for (const auto& file : fs::recursive_directory_iterator(last_run()))
     EXPECT_THAT(file.is_regular_file() ? text_of(file) : "", Not(HasSubstr("touch /node/run/hacked"))) << file.path();
@@ -95,7 +95,7 @@ checks: [{linearizable: my-store.items}]
   EXPECT_EQ(run("quiet", {"--set", "stack.my-store.mistake=ignores_version"}).code, 1);
   EXPECT_EQ(judgement_of("linearizable my-store.items"), "fail");
   const Ended ended = run("quiet", {"--set", "stack.my-store.mistake=logs_keys"});
-  EXPECT_EQ(judgement_of("no secret leaked"), "fail");
+  EXPECT_EQ(judgement_of("no_secret_leaked"), "fail");
   EXPECT_THAT(ended.out + ended.err + text_of(last_run() / "report.html"), Not(HasSubstr("hacked")));
 }
 
@@ -186,7 +186,7 @@ TEST_F(OwnService, InitWritesAValidServiceAndScenario) {
   const Ended described = chamber({"describe", "shop-survives-failover"});
   EXPECT_EQ(described.code, 0) << described.err;
   EXPECT_THAT(described.out, HasSubstr("shop.api"));
-  const Ended mutants = chamber({"selftest", "--mutants", "shop-survives-failover"});
+  const Ended mutants = chamber({"selftest", "--mutants", "--only", "shop-survives-failover"});
   EXPECT_EQ(mutants.code, 0) << mutants.out << mutants.err;
   EXPECT_EQ(chamber({"init", "--service", "vault"}).code, 2);
   EXPECT_EQ(chamber({"init", "--service", "../x"}).code, 2);
