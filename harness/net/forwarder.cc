@@ -61,7 +61,7 @@ class Forwarder::Loop {
   // Runs `task` in the loop's thread and waits for it.
   void run(const std::function<void()>& task);
 
-  Result<Id> add(Fd listener, const SocketAddress& target);
+  Result<Id> add(Fd listener, const std::vector<SocketAddress>& targets);
   Result<void> retarget(Id id, const SocketAddress& target);
   Result<void> remove(Id id);
   [[nodiscard]] Counters counters() const;
@@ -69,10 +69,11 @@ class Forwarder::Loop {
  private:
   struct Published {
     Fd listener;
-    SocketAddress target;
+    std::vector<SocketAddress> targets;
   };
   struct Connection {
     Id published = 0;
+    std::size_t target = 0;  // its index
     Fd client;
     Fd server;
     bool connecting = true;
@@ -88,7 +89,8 @@ class Forwarder::Loop {
   void run_tasks();
   void accept_all(Id id);
   void make_room();
-  Result<void> open_connection(Id id, Fd client);
+  void connect_from(std::size_t first_target, Id id, Fd client);
+  Result<void> open_connection(Id id, std::size_t index, Fd& client);
   // `errored`: the kernel said that one of the two sockets is broken.
   void on_connection(Id id, bool errored);
   bool connected(Connection& connection);
@@ -211,7 +213,7 @@ void Forwarder::Loop::work() {
   tasks_.clear();  // releases who waits in run()
 }
 
-Result<Forwarder::Id> Forwarder::Loop::add(Fd listener, const SocketAddress& target) {
+Result<Forwarder::Id> Forwarder::Loop::add(Fd listener, const std::vector<SocketAddress>& targets) {
   // A blocking accept on a connection that was reset meanwhile would stop the loop.
   const int flags = fcntl(listener.get(), F_GETFL);
   if (flags < 0 || fcntl(listener.get(), F_SETFL, flags | O_NONBLOCK) != 0) {
@@ -219,14 +221,14 @@ Result<Forwarder::Id> Forwarder::Loop::add(Fd listener, const SocketAddress& tar
   }
   const Id id = next_id_++;
   CHAMBER_CHECK(watch(listener.get(), EPOLLIN, tag(Kind::kListener, id)));
-  published_.emplace(id, Published{std::move(listener), target});
+  published_.emplace(id, Published{std::move(listener), targets});
   return id;
 }
 
 Result<void> Forwarder::Loop::retarget(Id id, const SocketAddress& target) {
   const auto found = published_.find(id);
   if (found == published_.end()) return fail(ErrorKind::kHarness, "the forwarder has no listener {}", id);
-  found->second.target = target;
+  found->second.targets = {target};
   return {};
 }
 
@@ -251,9 +253,7 @@ void Forwarder::Loop::accept_all(Id id) {
       return;
     }
     accepted_.fetch_add(1, std::memory_order_relaxed);
-    if (const Result<void> opened = open_connection(id, std::move(client)); !opened) {
-      log::debug("forwarder: {}", opened.error().message());
-    }
+    connect_from(0, id, std::move(client));
   }
 }
 
@@ -268,16 +268,25 @@ void Forwarder::Loop::make_room() {
   log::warn("forwarder: no file descriptors left, a connection was dropped");
 }
 
-Result<void> Forwarder::Loop::open_connection(Id id, Fd client) {
-  const SocketAddress& target = published_.at(id).target;
+void Forwarder::Loop::connect_from(std::size_t first_target, Id id, Fd client) {
+  for (std::size_t index = first_target; index < published_.at(id).targets.size(); ++index) {
+    const Result<void> opened = open_connection(id, index, client);
+    if (opened) return;
+    log::debug("forwarder: {}", opened.error().message());
+  }
+  unreachable_.fetch_add(1, std::memory_order_relaxed);
+  reset_on_close(client.get());
+}
+
+// Takes `client` only if it succeeds.
+Result<void> Forwarder::Loop::open_connection(Id id, std::size_t index, Fd& client) {
+  const SocketAddress& target = published_.at(id).targets[index];
   disable_nagle(client.get());
   Fd server(socket(target.family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   const bool begun =
       server.valid() && (connect(server.get(), target.data(), target.size()) == 0 || errno == EINPROGRESS);
   if (!begun) {
     const int reason = errno;
-    unreachable_.fetch_add(1, std::memory_order_relaxed);
-    reset_on_close(client.get());
     return fail_errno(reason, "connecting to {}", target.text());
   }
   disable_nagle(server.get());
@@ -287,6 +296,7 @@ Result<void> Forwarder::Loop::open_connection(Id id, Fd client) {
   CHAMBER_CHECK(watch(server.get(), kEvents, tag(Kind::kConnection, connection_id)));
   Connection& connection = connections_[connection_id];
   connection.published = id;
+  connection.target = index;
   connection.up.from = connection.down.to = client.get();
   connection.up.to = connection.down.from = server.get();
   connection.client = std::move(client);
@@ -312,8 +322,10 @@ void Forwarder::Loop::on_connection(Id id, bool errored) {
     socklen_t size = sizeof(outcome);
     getsockopt(connection.server.get(), SOL_SOCKET, SO_ERROR, &outcome, &size);
     if (outcome == 0) return;
-    unreachable_.fetch_add(1, std::memory_order_relaxed);
-    end_connection(id, true);
+    Connection failed = std::move(connection);
+    end_connection(id, false);
+    epoll_ctl(epoll_.get(), EPOLL_CTL_DEL, failed.client.get(), nullptr);
+    connect_from(failed.target + 1, failed.published, std::move(failed.client));
     return;
   }
   const Progress up = pump(connection.up);
@@ -399,8 +411,12 @@ Result<std::unique_ptr<Forwarder>> Forwarder::start() {
 }
 
 Result<Forwarder::Id> Forwarder::add(Fd listener, const SocketAddress& target) {
+  return add(std::move(listener), std::vector{target});
+}
+
+Result<Forwarder::Id> Forwarder::add(Fd listener, const std::vector<SocketAddress>& targets) {
   Result<Id> outcome = stopped();
-  loop_->run([&] { outcome = loop_->add(std::move(listener), target); });
+  loop_->run([&] { outcome = loop_->add(std::move(listener), targets); });
   return outcome;
 }
 

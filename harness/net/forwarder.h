@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "harness/base/fd.h"
 #include "harness/base/result.h"
@@ -35,6 +36,8 @@ class Forwarder {
   // From now on connections to this listening socket go to the target. Any thread may call this and the two below;
   // they return when the forwarding thread has done it.
   [[nodiscard]] Result<Id> add(Fd listener, const SocketAddress& target);
+  // The same with several targets: each connection goes to the first that accepts it.
+  [[nodiscard]] Result<Id> add(Fd listener, const std::vector<SocketAddress>& targets);
   // New connections go there; those that stand stay where they are. kHarness when there is no such id.
   Result<void> retarget(Id id, const SocketAddress& target);
   // Closes the listener and resets its connections.
