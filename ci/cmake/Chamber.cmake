@@ -87,8 +87,12 @@ function(_chamber_tests target label)
     _chamber_headers(${target} tests <gmock/gmock.h>)
   endif()
   # Found when ctest runs, not when the target is built: a test binary may need what the build machine lacks.
-  gtest_discover_tests(${target} DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
-    DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
+  set(discovery DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}" DISCOVERY_TIMEOUT 60)
+  gtest_discover_tests(${target} ${discovery} TEST_FILTER "-*AtNight.*" PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
+  # An integration test whose suite's name ends with AtNight is left out of the landing check.
+  if(label STREQUAL "itest")
+    gtest_discover_tests(${target} ${discovery} TEST_FILTER "*AtNight.*" PROPERTIES LABELS night TIMEOUT ${arg_TIMEOUT})
+  endif()
 endfunction()
 
 # chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [HOT] [IN_CELL] [HEAVY_TESTS]) for the folder whose
