@@ -219,7 +219,10 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
       for (const auto& [name, setting] : written->second.settings.all()) component.settings.set(name, setting);
     }
     if (const std::string broken = spec.rule ? spec.rule(component) : ""; !broken.empty()) {
-      mistakes.add(written != entry.components.end() ? written->second.source : entry.source, broken);
+      // A message that starts with a path into a map, such as "parameters.port", points at that map.
+      const auto* const map = component.settings.find(broken.substr(0, broken.find('.')));
+      const Source& whole = written != entry.components.end() ? written->second.source : entry.source;
+      mistakes.add(map != nullptr && !map->source.is_default() ? map->source : whole, broken);
     }
     stack.components.push_back(std::move(component));
   }
