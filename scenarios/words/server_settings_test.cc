@@ -1,0 +1,102 @@
+// The servers' own settings in a stack: from a scenario's text to invariants, budgets and errors.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "fixtures/registry/registry.h"
+#include "scenarios/words/cell_stack.h"
+#include "scenarios/words/invariants.h"
+#include "scenarios/words/words.h"
+
+namespace chamber::language {
+namespace {
+
+// The stack starts on line 8.
+Result<Plan> plan_with_stack(const std::string& stack, const std::vector<std::string>& overrides = {}) {
+  const std::string text =
+      "name: own\nabout: Own.\nload: [{workload: postgres.append, rate: 5/s}]\n"
+      "faults: [{at: 1s, do: lose_power, target: postgres.primary, for: 2s}]\nduration: 20s\n"
+      "checks: [{outage: postgres.append, at_most: 9s}]\nstack:\n" +
+      stack;
+  return make_plan({.file = "own.yaml", .text = text, .overrides = overrides}, standard_vocabulary());
+}
+
+std::string refusal_of(const std::string& postgres, const std::string& vault = "1") {
+  const auto plan = plan_with_stack(fmt::format("  postgres: {{nodes: 3, {}}}\n  vault: {}\n", postgres, vault));
+  return plan ? "accepted" : plan.error().message();
+}
+
+std::string excuse_for_lost_acks(const std::string& setting) {
+  const auto plan = plan_with_stack("  postgres: 3\n", {"stack.postgres." + setting});
+  if (!plan) return plan.error().message();
+  for (const Invariant& invariant : invariants_of(*plan)) {
+    if (invariant.check.kind == "no_lost_acks") return invariant.not_guaranteed;
+  }
+  return "no such invariant";
+}
+
+TEST(ServerSettings, WeakenInvariantsAsTheNamedSettingsDo) {
+  EXPECT_EQ(excuse_for_lost_acks("parameters.work_mem=8MB"), "");
+  EXPECT_EQ(excuse_for_lost_acks("parameters.synchronous_commit=true"), "");
+  for (const auto& [own, named] : std::map<std::string, std::string>{
+           {"parameters.synchronous_commit=false", "synchronous_commit=off"},
+           {"patroni_config.postgresql.parameters.Synchronous_Commit=LOCAL", "synchronous_commit=local"},
+           {"parameters.fsync=off", "fsync=false"},
+           {"patroni_config.synchronous_mode=off", "replication=asynchronous"}}) {
+    EXPECT_THAT(excuse_for_lost_acks(own), testing::HasSubstr("can lose acknowledged commits")) << own;
+    EXPECT_EQ(excuse_for_lost_acks(own), excuse_for_lost_acks(named));
+  }
+}
+
+TEST(ServerSettings, NominalBudgetsFollowThem) {
+  const auto budget = [](const char* component, const char* name, const std::vector<std::string>& overrides) {
+    const chamber::Stack stack = cell_stack(plan_with_stack("  postgres: 3\n  vault: 3\n", overrides).value()).value();
+    return find_definition(definitions(), component)->nominal_budgets(stack).at(name).value;
+  };
+  EXPECT_EQ(budget("postgres", "patroni.failover_budget", {"stack.postgres.patroni_config={ttl: 30, loop_wait: 10}"}),
+            budget("postgres", "patroni.failover_budget", {}) + (30 - 8) + 2 * (10 - 1));
+  EXPECT_EQ(budget("vault", "raft.election_budget", {"stack.vault.config.storage.raft.performance_multiplier=5"}), 26);
+}
+
+TEST(ServerSettings, MistakesForPostgresPointAtTheMap) {
+  EXPECT_EQ(refusal_of("parameters: {port: 1}"), "own.yaml:8:36: parameters.port is set by chamber; remove it");
+  for (const auto& [written, message] : std::map<std::string, std::string>{
+           {"parameters: 3", "expected a map"},
+           {"parameters: {SSL_Key_File: x}", "is set by chamber"},
+           {"parameters: {'a b': 1}", "is not the name of a PostgreSQL parameter"},
+           {"parameters: {search_path: [a, b]}", "write a list as 'a,b'"},
+           {R"(parameters: {search_path: "a\nport = 1"})", "one line of text"},
+           {"parameters: {synchronous_commit: maybe}", "must be on, off, local"},
+           {"parameters: {fsync: off}, fsync: true", "parameters.fsync contradicts `fsync: true`"},
+           {"parameters: {jit: on}, patroni_config: {postgresql: {parameters: {jit: on}}}", "repeats parameters.jit"},
+           {"patroni_config: {loop_wiat: 2}", "did you mean \"loop_wait\"?"},
+           {"patroni_config: {ttl: 30s}", "a whole number without a unit"},
+           {"patroni_config: {loop_wait: 10}", "write a ttl of at least 16s"},
+           {"patroni_config: {ttl: 30}, ttl: 30s", "accepted"},
+           {"patroni_config: {master_start_timeout: 300}", "accepted"},
+           {"patroni_config: {synchronous_mode: false, synchronous_mode_strict: true}", "has no effect"},
+           {"patroni_config: {synchronous_node_count: 3}", "needs more than 3 nodes"},
+           {"patroni_config: {postgresql: {data_dir: /x}}", "is set by chamber"}}) {
+    EXPECT_THAT(refusal_of(written), testing::HasSubstr(message)) << written;
+  }
+}
+
+TEST(ServerSettings, MistakesForVaultPointAtTheMap) {
+  EXPECT_EQ(refusal_of("fsync: true", "{config: {api_addr: x}}"),
+            "own.yaml:9:19: config.api_addr is set by chamber; remove it");
+  for (const auto& [written, message] : std::map<std::string, std::string>{
+           {"{listener: {tcp: {tls_disable: true}}}", "is set by chamber"},
+           {"{storage: {raft: {trailing_log: 1}}}", "did you mean \"trailing_logs\"?"},
+           {"{storage: {consul: {path: x}}}", "is not supported"},
+           {"{storage: {raft: {performance_multiplier: 11}}}", "from 1 to 10"},
+           {"{storage: {raft: {performance_multiplier: 5}}}, performance_multiplier: 2", "contradicts"},
+           {"{storage: {raft: {trailing_logs: many}}}", "must be a whole number"},
+           {"{storage: {raft: {snapshot_interval: soon}}}", "a duration such as 10s"},
+           {"{storage: {raft: {snapshot_interval: 60s, trailing_logs: 5000}}}", "accepted"},
+           {"{API_ADDR: x}", "lower case"},
+           {"{log_level: error}", "must be info, debug or trace"}}) {
+    EXPECT_THAT(refusal_of("fsync: true", "{config: " + written + "}"), testing::HasSubstr(message)) << written;
+  }
+}
+
+}  // namespace
+}  // namespace chamber::language
