@@ -55,6 +55,7 @@ struct FaultRequest {
   WrongTime time = {};                         // skew_clock
   Upgrade upgrade = {};                        // upgrade: the targets in this order
   std::string program = {};                    // crash, pause: whom it hurts; empty for pause: every process
+  bool is_restarted = false;                   // crash: something outside the targets restarts their server
 };
 
 // A parameter that chaos draws: a whole number with its unit, or one of some words. Written as in a scenario.

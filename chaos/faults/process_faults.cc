@@ -117,7 +117,7 @@ class Crash final : public ProcessFault {
       const auto all = substrate().processes().processes_in(node);
       died_.push_back(running_program(all, request().program));
       if (died_.back().empty()) return fail(ErrorKind::kSystem, "nothing on {} runs {}", node, request().program);
-      if (died_.back().size() == all.size()) {
+      if (died_.back().size() == all.size() && !request().is_restarted) {
         return fail(ErrorKind::kSystem, "{} runs only {}, so nothing would restart it; use kill", node,
                     request().program);
       }

@@ -12,6 +12,7 @@
 #include "chaos/target.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
+#include "harness/cell/target_list.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/runner/broken_parts.h"
@@ -297,6 +298,10 @@ Result<std::unique_ptr<Fault>> FaultSchedule::make(const language::FaultEntry& e
     wanted.survival = {.share = keeps->fraction(), .seed = random.next()};
   }
   wanted.program = CHAMBER_TRY(entry.parameters.maybe<std::string>("program")).value_or("");
+  wanted.is_restarted = std::ranges::all_of(nodes, [this](const std::string& node) {
+    const language::ResolvedComponent* const component = request_.plan.stack.find(component_named_by(node));
+    return component != nullptr && component->declaration;  // a team's service
+  });
   return make_fault(wanted, request_.platform.substrate());
 }
 

@@ -102,8 +102,10 @@ checks: [{linearizable: my-store.items}]
 TEST_F(OwnService, SendsRequestsOnlyToReadyNodesAndRestartsOneThatExits) {
   add_scenario("two", R"(stack: {my-store: 2}
 load: [{workload: my-store.pages, rate: 50/s}]
-faults: [{at: 1s, do: crash, target: my-store.one, program: python3}]
-duration: 6s
+faults:
+  - {at: 1s, do: kill, target: my-store-0, for: 4s}
+  - {at: 7s, do: crash, target: my-store-1, program: python3}
+duration: 10s
 checks: [{availability: my-store.pages, at_least: 85%}]
 )");
   const Ended ended = run("two");

@@ -49,8 +49,6 @@ class Handler(BaseHTTPRequestHandler):
 
     def respond(self) -> tuple[int, object]:
         body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
-        if self.path == "/crash":
-            os._exit(7)
         if self.command != "GET":
             return change(self.command, self.path, body)
         if self.path == "/whoami":
