@@ -117,6 +117,17 @@ TEST_F(ForwarderTest, ResetsClientsOfATargetThatIsNotThere) {
   EXPECT_EQ(forwarder_->counters().unreachable, 1U);
 }
 
+TEST_F(ForwarderTest, TriesTheNextTargetWhenOneRefuses) {
+  const DeadPort dead;
+  ScriptedServer server([](Peer& peer, int) { peer.write("heard " + peer.read_until("\n")); });
+  HeldListener listener = HeldListener::open().value();
+  ASSERT_TRUE(forwarder_->add(listener.release(), std::vector{local(dead.port()), local(server.port())}).ok());
+  Stream stream = Stream::connect(local(listener.port()), soon()).value();
+  ASSERT_TRUE(stream.write("me\n", soon()).result.ok());
+  EXPECT_EQ(read_all(stream), "heard me\n");
+  EXPECT_EQ(forwarder_->counters().unreachable, 0U);
+}
+
 TEST_F(ForwarderTest, SendsNewConnectionsToANewTarget) {
   const auto speak = [](const char* name) { return [name](Peer& peer, int) { peer.write(name); }; };
   ScriptedServer first(speak("first"));
