@@ -2,6 +2,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/kind/cluster/own_images.h"
 #include "fixtures/kind/node/kubernetes_nodes.h"
 #include "fixtures/kubernetes/render/describing_substrate.h"
 #include "fixtures/kubernetes/render/manifests.h"
@@ -9,6 +10,7 @@
 #include "fixtures/registry/registry.h"
 #include "harness/cli/commands.h"
 #include "harness/session/named_stack.h"
+#include "harness/session/platform/team_services.h"
 #include "harness/session/target.h"
 
 namespace chamber {
@@ -22,6 +24,7 @@ Result<std::vector<json>> objects_of(const Stack& stack) {
   const auto surroundings = servers::Surroundings::of_process();
   const auto images = CHAMBER_TRY(kind::ImageCatalogue::load(surroundings.cache));
   CHAMBER_CHECK(require_images(settled(definitions(), stack, true), images));
+  CHAMBER_TRY(images_of_services(stack, false));
   const auto substrate = kubernetes::make_describing_substrate();
   const PlatformOptions options{.cell_id = kCell,
                                 .stack = stack,
@@ -32,6 +35,10 @@ Result<std::vector<json>> objects_of(const Stack& stack) {
   kubernetes::ManifestOptions manifests;
   manifests.cell_id = kCell;
   manifests.image_of = [&](const std::string& program) { return images.image_of(program); };
+  manifests.entry_point_of = [](const std::string& image) -> Result<std::vector<std::string>> {
+    const auto docker = CHAMBER_TRY(kind::Docker::find());
+    return kind::entry_point_of(*docker, image);
+  };
   manifests.kubernetes_nodes = kind::pod_hosts("cell", stack.kubernetes_nodes);
   manifests.volume_folder = [&](const NodeSpec& node, const VolumeSpec& volume) {
     return kubernetes::volume_folder(node, volume, manifests.kubernetes_nodes.size()).string();

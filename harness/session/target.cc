@@ -5,7 +5,9 @@
 #include "harness/session/machine_limits.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
+#include "harness/session/platform/team_services.h"
 #include "scenarios/language/where.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -51,6 +53,8 @@ Result<void> Target::require_possible(const language::Plan& plan) const {
 Result<std::string> Target::why_not_on_platform(const language::Plan& plan) const {
   if (!platform_) return std::string();
   CHAMBER_CHECK(require_platform());
+  if (const auto stack = language::cell_stack(plan); stack && foreseen_->whole)
+    CHAMBER_CHECK(require_found(pod_services(*stack), foreseen_->components, foreseen_->file));
   return why_not_on(*foreseen_, plan);
 }
 

@@ -110,18 +110,22 @@ class KindCell final : public OwnedCell {
   KindCell(const KindCell&) = delete;
   KindCell& operator=(const KindCell&) = delete;
 
-  Result<void> create(int kubernetes_nodes, bool for_others, const CellEvent& on_event) {
+  Result<void> create(int kubernetes_nodes, bool for_others, const std::vector<std::string>& own_images,
+                      const CellEvent& on_event) {
     nodes_ = kubernetes_nodes;
-    ports_ = CHAMBER_TRY(
-                 keep({{"do", "create"}, {"images", images_.to_json()}, {"nodes", nodes_}, {"for_others", for_others}},
-                      on_event))
+    ports_ = CHAMBER_TRY(keep({{"do", "create"},
+                               {"images", images_.to_json()},
+                               {"nodes", nodes_},
+                               {"for_others", for_others},
+                               {"own_images", own_images}},
+                              on_event))
                  .at("ports");
     return connect();
   }
 
   // Installs the user's platform, and waits until it runs.
   Result<void> install(const kubernetes::PlatformFile& platform, const kind::InstallPlan& plan,
-                       const CellEvent& on_event) {
+                       const PodServices& services, const CellEvent& on_event) {
     const Fd file = CHAMBER_TRY(kind::to_memory_file(plan));
     json images = CHAMBER_TRY(keep({{"do", "install"}}, on_event, {file.get()}));
     const Instant since = now();
@@ -131,7 +135,7 @@ class KindCell final : public OwnedCell {
       images = CHAMBER_TRY(keep({{"do", "images"}}, on_event));
       return images.at("missing_images").get<std::vector<std::string>>();
     };
-    auto found = find_platform(platform, plan.preparation, folder_.path() / kind::kKubeconfig, bring_images);
+    auto found = find_platform(platform, plan.preparation, services, folder_.path() / kind::kKubeconfig, bring_images);
     if (!found) {
       return fail(found.error().kind(), "{}{}", secrets().redact(found.error().message()),
                   images.value("images_not_loaded", ""));
@@ -241,6 +245,7 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
                                                    const std::optional<kubernetes::PlatformFile>& platform,
                                                    const CellEvent& on_event) {
   const servers::Surroundings surroundings = servers::Surroundings::of_process();
+  const auto own_images = CHAMBER_TRY(images_of_services(stack, platform.has_value()));
   const auto images = CHAMBER_TRY(images_for(stack, surroundings, on_event));
   on_event({{"event", "progress"},
             {"what", "cluster"},
@@ -260,8 +265,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   auto cell =
       std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
-                             platform.has_value(), on_event));
-  if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, on_event));
+                             platform.has_value(), own_images, on_event));
+  if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, pod_services(stack), on_event));
   return cell;
 }
 

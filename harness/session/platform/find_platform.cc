@@ -56,6 +56,18 @@ std::string missing(const std::vector<FoundComponent>& components, const kuberne
       fmt::join(kubernetes::known_charts(known_components().recognisers), ", "));
 }
 
+// A service that the stack leaves out is listed if it runs. It is waited for only when the platform has nothing else.
+void add_services(const PodServices& needed, const kubernetes::Inventory& inventory,
+                  std::vector<FoundComponent>& components) {
+  const bool has_others = !components.empty() || !needed.empty();
+  std::vector<FoundComponent> found;
+  add_found_services(pod_services(), inventory, found);
+  for (FoundComponent& one : found) {
+    const bool is_needed = std::ranges::count(needed, one.component, &service::ServiceFile::name) > 0;
+    if (is_needed || !has_others || one.missing.empty()) components.push_back(std::move(one));
+  }
+}
+
 // Whether an operator may create pods that no manifest shows.
 bool has_operator_resources(const kubernetes::Preparation& preparation) {
   return std::ranges::any_of(preparation.sources, [](const kubernetes::RenderedSource& source) {
@@ -67,7 +79,8 @@ bool has_operator_resources(const kubernetes::Preparation& preparation) {
 
 bool awaits_login(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
   return std::ranges::any_of(components, [&](const FoundComponent& component) {
-    return component.login.secret.empty() &&
+    const bool is_service = find_definition(definitions(), component.component)->spec.declaration.has_value();
+    return !is_service && component.login.secret.empty() &&
            kubernetes::job_may_create_secret(inventory, component.pods.front().name_space);
   });
 }
@@ -86,7 +99,8 @@ Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inven
 }  // namespace
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const kubernetes::Preparation& preparation,
-                                   const fs::path& kubeconfig, const BringImages& bring_images) {
+                                   const PodServices& services, const fs::path& kubeconfig,
+                                   const BringImages& bring_images) {
   const auto api = CHAMBER_TRY(kubernetes::KubeClient::from_kubeconfig(kubeconfig));
   const kubernetes::Ask ask = [&api](const std::string& path) {
     return api->list(path, Deadline::in(kubernetes::kApiCall));
@@ -103,7 +117,9 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     const kubernetes::Inventory inventory =
         CHAMBER_TRY(kubernetes::take_inventory(ask, known_components().recognisers));
     team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
-    const std::string lacking = missing(team.components, inventory);
+    add_services(services, inventory, team.components);
+    const Result<void> has_services = require_found(services, team.components, team.file);
+    const std::string lacking = has_services ? missing(team.components, inventory) : has_services.error().message();
     if (lacking.empty() && !for_jobs) for_jobs = Deadline::in(kLoginJobs);
     if (lacking.empty() && (for_jobs->expired() || !awaits_login(team.components, inventory))) {
       CHAMBER_CHECK(complete_all(team, inventory, *api));
@@ -113,8 +129,9 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     const bool lacks_image = std::ranges::any_of(CHAMBER_TRY(bring_images()), [&](const std::string& image) {
       return kubernetes::fields::has(lacking, '"' + image + '"');  // as the kubelet quotes it
     });
-    const bool nothing_will_come =
-        team.components.empty() && !has_operator_resources(preparation) && kubernetes::all_pods_exist(inventory);
+    const bool nothing_will_come = (team.components.empty() || !has_services) && !has_operator_resources(preparation) &&
+                                   kubernetes::all_pods_exist(inventory);
+    if (nothing_will_come) CHAMBER_CHECK(has_services);
     if (!lacking.empty() && (deadline.expired() || lacks_image || nothing_will_come)) {
       return fail(ErrorKind::kSystem, "{} does not come up: {}{}", team.file, lacking, kubernetes::refused_pods(ask));
     }

@@ -6,17 +6,18 @@
 
 #include "fixtures/kubernetes/prepare/prepare.h"
 #include "harness/session/platform/team_platform.h"
+#include "harness/session/platform/team_services.h"
 
 namespace chamber {
 
 // Loads the images that pods name by now, and returns those that cannot be pulled.
 using BringImages = std::function<Result<std::vector<std::string>>()>;
 
-// Waits up to five minutes until every recognised component runs; kSystem says what is missing, and why. It gives up
-// earlier when waiting cannot help.
+// Waits up to five minutes until every recognised component and each of the services runs; kSystem says what is
+// missing, and why. It gives up earlier when waiting cannot help.
 [[nodiscard]] Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform,
                                                  const kubernetes::Preparation& preparation,
-                                                 const std::filesystem::path& kubeconfig,
+                                                 const PodServices& services, const std::filesystem::path& kubeconfig,
                                                  const BringImages& bring_images);
 
 }  // namespace chamber

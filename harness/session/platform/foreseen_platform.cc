@@ -10,6 +10,7 @@
 #include "fixtures/registry/registry.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/render_tools.h"
+#include "harness/session/platform/team_services.h"
 
 namespace chamber {
 namespace {
@@ -31,6 +32,7 @@ void add_origins(std::vector<Clue>& clues, const kubernetes::Forecast& forecast)
 
 void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, TeamPlatform& team) {
   team.components = kubernetes::recognise(forecast.inventory, forecast.known, hints);
+  add_found_services(pod_services(), forecast.inventory, team.components);
   std::vector<Clue> remarks = kubernetes::remarks_on(forecast.inventory, forecast.known, team.components);
   for (FoundComponent& component : team.components) {
     for (const std::string& lack : component.missing) {
@@ -93,6 +95,7 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
 
 Result<void> require_component(const TeamPlatform& platform) {
   if (!platform.whole || !platform.components.empty()) return {};
+  CHAMBER_CHECK(require_found(pod_services(), platform.components, platform.file));
   return fail(ErrorKind::kInput,
               "{} deploys no known component. chamber knows {}. For pods with other labels, add a line such as "
               "`vault: {{pods: app=secrets}}`",

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "fixtures/registry/registry.h"
+#include "fixtures/service/adoption.h"
 #include "harness/cell/target_list.h"
 #include "harness/session/platform/platform_fit_nodes.h"
 #include "scenarios/language/where.h"
@@ -17,13 +18,22 @@ const Adoption& adoption_of(const FoundComponent& found) {
   return *find_definition(definitions(), found.component)->adoption;
 }
 
+bool is_own_service(const std::string& component) {
+  const Definition* const definition = find_definition(definitions(), component);
+  return definition != nullptr && definition->spec.declaration;
+}
+
 Capabilities capabilities_of(const FoundComponent& found) {
   return [&found](const Requirement& needed) -> std::string {
     if (!needed.component.empty() && needed.component != found.component) return "";
     if (needed.capability == Capability::kProvisioned)
       return fmt::format("the {} that chamber sets up", found.component);
-    const bool lacks_names = needed.capability == Capability::kStablePodNames && !found.pods.front().has_successors();
-    return lacks_names ? fmt::format("pods that keep their names, and your {} is a Deployment", found.component) : "";
+    if (needed.capability != Capability::kStablePodNames || found.pods.front().has_successors()) return "";
+    if (!is_own_service(found.component))
+      return fmt::format("pods that keep their names, and your {} is a Deployment", found.component);
+    if (!found.trait(service::kOwnerTrait).empty()) return "";
+    return fmt::format("pods that are replaced, and your {} is neither a Deployment nor a StatefulSet",
+                       found.component);
   };
 }
 
@@ -100,7 +110,8 @@ Scope scope_of(const TeamPlatform& platform, const language::Plan& plan) {
                             std::map<std::string, std::string>& into) {
     const std::string component = component_judged_by(name);
     const bool is_tested = std::ranges::find(tested, component, &FoundComponent::component) != tested.end();
-    if (component.empty() || is_tested || may_test_built_in(platform, component)) return false;
+    if (component.empty() || is_tested || is_own_service(component) || may_test_built_in(platform, component))
+      return false;
     into.emplace(component, cause);
     return true;
   };
