@@ -111,7 +111,7 @@ std::set<std::string, std::less<>> upgrades_of(const Plan& plan) {
     if (spec != nullptr && !spec->upgraded_server.empty()) servers.insert(spec->upgraded_server + "@" + **to);
     if (*fault.kind != "upgrade" || !fault.target) continue;
     // The members of a list are of one component here (scenarios/language/validate.cc).
-    const std::string server = exchanged_server(component_named_by(**fault.target));
+    const std::string server = exchanged_server(component_named_by(targets_in(**fault.target).front()));
     if (!server.empty()) servers.insert(fmt::format("{}@{}", server, **to));
   }
   return servers;
