@@ -336,9 +336,9 @@ void add_commands(CLI::App& app, Arguments& a) {
                    "Describe this component, target, workload, fault, action, check or budget instead")
       ->type_name("WORD");
   describe
-      ->add_option(
-          "--schema", a.describe.schema,
-          "Print a JSON Schema instead: scenario, part, matrix, environments, gate, result, matrix-result, gate-result")
+      ->add_option("--schema", a.describe.schema,
+                   "Print a JSON Schema instead: scenario, part, service, matrix, environments, gate, result, "
+                   "matrix-result, gate-result")
       ->type_name("SCHEMA");
   add_init_command(app, a);
   CLI::App* const fresh = app.add_subcommand("new", "Create a scenario from an existing one");

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "fixtures/registry/services.h"
 #include "fixtures/servers/catalogue.h"
 #include "harness/base/fd.h"
 #include "harness/base/home.h"
@@ -134,6 +135,12 @@ Names server_names(const NamesRequest&) {
   return names;
 }
 
+Names service_names(const NamesRequest&) {
+  Names names;
+  for (const service::ServiceFile& file : services_in_use()) names.push_back(file.name);
+  return names;
+}
+
 Names substrate_names(const NamesRequest&) {
   Names names;
   for (const SubstrateLimits& substrate : substrates()) names.push_back(substrate.name);
@@ -182,6 +189,7 @@ const std::map<std::string_view, Lister>& listers() {
       {"RUN", runs},
       {"NODE", nodes},
       {"SERVER", server_names},
+      {"SERVICE", service_names},
       {"SUBSTRATE", substrate_names},
       {"MODEL", models},
       {"SYSTEM", broken_systems},
@@ -198,8 +206,8 @@ const std::map<std::string_view, Lister>& listers() {
       {"FORMAT", always({"jsonl", "edn", "binary"})},
       {"LAYOUT", always({"table", "json", "github", "gitlab"})},
       {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets"})},
-      {"SCHEMA",
-       always({"scenario", "part", "matrix", "environments", "gate", "result", "matrix-result", "gate-result"})},
+      {"SCHEMA", always({"scenario", "part", "service", "matrix", "environments", "gate", "result", "matrix-result",
+                         "gate-result"})},
       {"CI", always({"github", "gitlab"})},
   };
   return kListers;

@@ -84,7 +84,7 @@ TEST_F(Complete, Options) {
   EXPECT_THAT(words({"run", "--set", "a=1", "--se"}), IsSupersetOf({"--set", "--server"}))
       << "these as often as one likes";
   EXPECT_THAT(words({"matrix", "run", "quick", "--ru"}), ElementsAre("--runs")) << "--runner is hidden";
-  EXPECT_THAT(words({"doctor", ""}), Contains("--json")) << "there is nothing else";
+  EXPECT_THAT(words({"reap", ""}), Contains("--json")) << "there is nothing else";
   EXPECT_THAT(words({"exec", "vault-0", "ls", "-"}), IsEmpty()) << "they are the program's";
   EXPECT_THAT(words({"--no-such", "--also=not", "doctor", "--js"}), ElementsAre("--json"));
 }
@@ -148,7 +148,7 @@ TEST(CompleteNames, KnowsEachTypeThatCanBeListed) {
                            "PATH=VALUE", "NAME=PATH", "YYYY-MM-DD"}) {
     types.erase(free);
   }
-  for (const char* live : {"CELL", "RUN", "NODE"}) EXPECT_EQ(types.erase(live), 1U) << live;
+  for (const char* live : {"CELL", "RUN", "NODE", "SERVICE"}) EXPECT_EQ(types.erase(live), 1U) << live;
   EXPECT_GT(types.size(), 10U);
   for (const std::string& type : types) {
     if (type.starts_with("INT:")) continue;

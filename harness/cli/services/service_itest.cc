@@ -190,6 +190,7 @@ TEST_F(OwnService, InitWritesAValidServiceAndScenario) {
   EXPECT_THAT(described.out, HasSubstr("shop.api"));
   const Ended mutants = chamber({"selftest", "--mutants", "--only", "shop-survives-failover"});
   EXPECT_EQ(mutants.code, 0) << mutants.out << mutants.err;
+  EXPECT_THAT(chamber({"complete", "--", "doctor", "sh"}).out, HasSubstr("shop"));
   EXPECT_EQ(chamber({"init", "--service", "vault"}).code, 2);
   EXPECT_EQ(chamber({"init", "--service", "../x"}).code, 2);
 }
