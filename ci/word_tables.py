@@ -115,7 +115,7 @@ def judges(language: Language) -> str:
     rows = []
     for name, entry in language.checks.items():
         subjects = [choice["const"] for choice in language.choices(entry["properties"][name])]
-        if set(subjects) < set(language.loads):
+        if subjects and set(subjects) < set(language.loads):
             rows.append([f"`{name}`", ", ".join(f"`{subject}`" for subject in subjects)])
     return table(["Check", "Workloads"], rows)
 

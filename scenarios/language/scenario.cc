@@ -85,6 +85,19 @@ Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
                                              [](const FaultEntry& entry) { return *entry.kind; });
 }
 
+Shape<std::string> test_name_shape(const Vocabulary& vocabulary) {
+  std::vector<document::Named> names;
+  for (const TestSpec& test : vocabulary.tests) names.push_back({test.name, test.doc});
+  if (!names.empty()) return document::one_of("a test of a service", names);
+  // A schema cannot have an empty list of choices.
+  const auto refuse = [](const Node& node) -> document::Parsed<std::string> {
+    return tl::unexpected(fmt::format("there is no test {}; declare it under `tests` in .chamber/services/NAME.yaml",
+                                      document::quote(node.text)));
+  };
+  return document::scalar<std::string>("a test of a service", {{"type", "string"}}, refuse,
+                                       [](const std::string& name) { return Json(name); });
+}
+
 Shape<std::string> subject_shape(const CheckSpec& spec, const Vocabulary& vocabulary) {
   std::vector<document::Named> names;
   switch (spec.subject) {
@@ -100,8 +113,7 @@ Shape<std::string> subject_shape(const CheckSpec& spec, const Vocabulary& vocabu
       for (const FaultSpec& fault : vocabulary.faults) names.push_back({fault.name, fault.doc});
       return document::one_of("a fault", names);
     case Subject::kTest:
-      for (const TestSpec& test : vocabulary.tests) names.push_back({test.name, test.doc});
-      return document::one_of("a test of a service", names);
+      return test_name_shape(vocabulary);
     case Subject::kLoad:
       break;
   }

@@ -61,7 +61,7 @@ class Commands {
   // Runs a program in the node and waits for it. The environment is PATH, HOME=/node and what is given.
   virtual Result<ExecResult> exec(std::string_view node, const ProcessSpec& process, std::string_view standard_input,
                                   Deadline deadline);
-  // The same with the caller's own standard input, output and error. Returns the exit code.
+  // The same with the caller's own three streams. Returns the exit code. It is killed when its output hangs up.
   virtual Result<int> exec_interactive(std::string_view node, const ProcessSpec& process,
                                        const std::array<int, 3>& streams);
 };
