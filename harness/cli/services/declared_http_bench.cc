@@ -33,14 +33,14 @@ Result<Cost> cost_at(const std::string& workload, int rate) {
   options.environment = servers::Surroundings::of_process().environment;
   options.environment["CHAMBER_PROJECT"] = fs::absolute("harness/cli/services/vault-kv");
   const CommandOutput ended = CHAMBER_TRY(run_program(options, "", Deadline::in(std::chrono::minutes(2))));
-  const auto record = nlohmann::json::parse(std::ifstream(out / "run.json"), nullptr, false);
+  const auto record = nlohmann::json::parse(std::ifstream(out / "result.json"), nullptr, false);
   fs::remove_all(out);
   if (!ended.status.success()) return fail(ErrorKind::kHarness, "{}", ended.output);
-  const nlohmann::json& harness = record.at("harness");
-  const nlohmann::json& counts = record.at("workloads").at(0);
+  const nlohmann::json& harness = record.at("run").at("harness");
+  const nlohmann::json& counts = record.at("observed").at("workloads").at(0);
   // The kernel's work for the receiving nodes is charged to the thread that delivers their packets.
   return Cost{harness.at("cpu_seconds").get<double>() - harness.value("receivers_cpu_seconds", 0.0),
-              counts.at("ok").get<double>() + counts.at("fail").get<double>()};
+              counts.at("operations").get<double>()};
 }
 
 Result<double> microseconds_per_request(const std::string& workload) {
