@@ -190,7 +190,10 @@ TEST_F(OwnService, InitWritesAValidServiceAndScenario) {
   EXPECT_THAT(described.out, HasSubstr("shop.api"));
   const Ended mutants = chamber({"selftest", "--mutants", "--only", "shop-survives-failover"});
   EXPECT_EQ(mutants.code, 0) << mutants.out << mutants.err;
-  EXPECT_THAT(chamber({"complete", "--", "doctor", "sh"}).out, HasSubstr("shop"));
+  SpawnOptions completion;  // "complete" must be the first argument
+  completion.arguments = {CHAMBER_PROGRAM, "complete", "--", "doctor", "sh"};
+  completion.environment = environment_;
+  EXPECT_EQ(run_program(completion, "", Deadline::in(std::chrono::minutes(1))).value().output, "shop\n");
   EXPECT_EQ(chamber({"init", "--service", "vault"}).code, 2);
   EXPECT_EQ(chamber({"init", "--service", "../x"}).code, 2);
 }
