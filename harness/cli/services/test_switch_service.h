@@ -1,4 +1,4 @@
-// For tests: a web server that answers 503 while the file /node/data/off exists, so that a command can hurt it.
+// For tests: a web server that answers 503 while the file /node/data/off exists, so that a command can make it fail.
 #pragma once
 
 #include <string>
