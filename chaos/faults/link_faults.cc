@@ -150,17 +150,11 @@ class Loss final : public LinkHarm {
   Result<std::string> prove(const std::stop_token& stop) override {
     const int tries = tries_to_lose_one(request().link.loss);
     for (int i = 0; i < tries && !stop.stop_requested(); ++i) {
-      for (const Probe& probe : probes()) {
-        // Whether it got through does not matter; the link's own counter says what was dropped on the way.
-        static_cast<void>(try_way(probe, milliseconds(50)).ok());
-        const LinkCounters there = counters(probe.from, probe.to);
-        const LinkCounters back = counters(probe.to, probe.from);
-        if (there.dropped + back.dropped > dropped_before_) {
-          return fmt::format("{} packets lost between {} and {} after {} connections", there.dropped + back.dropped,
-                             probe.from, probe.to, i + 1);
-        }
-        break;
-      }
+      // Whether it got through does not matter; the link's own counter says what was dropped on the way.
+      static_cast<void>(try_way(probe_, milliseconds(50)).ok());
+      if (const std::uint64_t lost = dropped(); lost > dropped_before_)
+        return fmt::format("{} packets lost between {} and {} after {} connections", lost, probe_.from, probe_.to,
+                           i + 1);
     }
     return fail(ErrorKind::kSystem, "no packet was lost in {} connections", tries);
   }
@@ -168,11 +162,19 @@ class Loss final : public LinkHarm {
  private:
   Result<void> measure_before() override {
     if (probes().empty()) return fail(ErrorKind::kSystem, "no link of {} can be tried", describe());
-    const Probe& probe = probes().front();
-    dropped_before_ = counters(probe.from, probe.to).dropped + counters(probe.to, probe.from).dropped;
+    // A substrate may be able to connect from one side only.
+    const auto open =
+        std::ranges::find_if(probes(), [&](const Probe& one) { return try_way(one, milliseconds(500)).ok(); });
+    probe_ = open == probes().end() ? probes().front() : *open;
+    dropped_before_ = dropped();
     return {};
   }
 
+  [[nodiscard]] std::uint64_t dropped() const {
+    return counters(probe_.from, probe_.to).dropped + counters(probe_.to, probe_.from).dropped;
+  }
+
+  Probe probe_;
   std::uint64_t dropped_before_ = 0;
 };
 

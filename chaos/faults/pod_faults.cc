@@ -215,14 +215,18 @@ class Drain final : public Cordon {
 }  // namespace
 
 Result<std::unique_ptr<Fault>> make_pod_fault(const FaultRequest& request, Substrate& substrate) {
-  if (substrate.pods() == nullptr || substrate.hosts() == nullptr) {
+  if (substrate.pods() == nullptr) {
     return fail(ErrorKind::kHarness, "substrate {} can't do '{}': its nodes are not pods", substrate.name(),
+                request.kind);
+  }
+  if (request.kind == "delete_pod") return std::make_unique<DeletePod>(request, substrate);
+  if (request.kind == "evict_pod") return std::make_unique<EvictPod>(request, substrate);
+  if (substrate.hosts() == nullptr) {
+    return fail(ErrorKind::kHarness, "substrate {} can't do '{}': it leaves Kubernetes nodes alone", substrate.name(),
                 request.kind);
   }
   std::unique_ptr<Fault> fault = CHAMBER_TRY(make_host_link_fault(request, substrate));
   if (!fault) fault = make_host_fault(request, substrate);
-  if (request.kind == "delete_pod") fault = std::make_unique<DeletePod>(request, substrate);
-  if (request.kind == "evict_pod") fault = std::make_unique<EvictPod>(request, substrate);
   if (request.kind == "cordon") fault = std::make_unique<Cordon>(request, substrate);
   if (request.kind == "drain") fault = std::make_unique<Drain>(request, substrate);
   if (!fault) return fail(ErrorKind::kInput, "there is no fault of pods '{}'", request.kind);

@@ -53,6 +53,23 @@ std::vector<FaultKind> fault_kinds_on(const SubstrateLimits& substrate, const la
   return possible;
 }
 
+void keep_allowed(const ChaosPlanRequest& request, std::vector<ChaosComponent>& components,
+                  std::vector<FaultKind>& kinds) {
+  for (ChaosComponent& component : components) component.tolerates = std::min<std::int64_t>(component.tolerates, 1);
+  for (FaultKind& kind : kinds) {
+    if (!kind.drawing) continue;
+    std::vector<std::string>& names = kind.drawing->components;
+    if (names.empty()) std::ranges::transform(components, std::back_inserter(names), &ChaosComponent::name);
+    std::erase_if(names, [&](const std::string& name) { return !request.allows(kind.name, name); });
+    if (names.empty()) kind.drawing.reset();
+  }
+  std::erase_if(components, [&](const ChaosComponent& component) {
+    return std::ranges::none_of(kinds, [&](const FaultKind& kind) {
+      return kind.drawing && std::ranges::count(kind.drawing->components, component.name) > 0;
+    });
+  });
+}
+
 // As the list would stand in a scenario, a line for each: finding where a value stands takes time with the line's
 // length.
 std::string to_yaml(const std::vector<DrawnFault>& faults) {
@@ -96,11 +113,13 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   const SubstrateLimits* const substrate = find_substrate(request.on);
   if (substrate == nullptr) return fail(ErrorKind::kInput, "there is no substrate '{}'; use local or kind", request.on);
   const language::ResolvedStack stack = CHAMBER_TRY(language::stack_of(asked, vocabulary));
-  const ChaosRequest wanted{.length = request.length,
-                            .seed = request.seed,
-                            .profile = request.profile,
-                            .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
-  const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, fault_kinds_on(*substrate, vocabulary)));
+  ChaosRequest wanted{.length = request.length,
+                      .seed = request.seed,
+                      .profile = request.profile,
+                      .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
+  std::vector<FaultKind> kinds = fault_kinds_on(*substrate, vocabulary);
+  if (request.allows) keep_allowed(request, wanted.components, kinds);
+  const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, kinds));
   asked.overrides.push_back("faults=" + to_yaml(schedule.faults));
   language::Plan plan = CHAMBER_TRY(language::make_plan(asked, vocabulary));
   say_where_from(plan.faults, request.seed);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,8 @@ struct ChaosPlanRequest {
   std::vector<std::filesystem::path> scenarios;  // the catalogue's folders
   std::string on = kLocal;                       // the substrate: what it can't do is not drawn
   std::vector<std::string> overrides = {};       // as in PlanRequest
+  // For a platform that belongs to somebody else: which faults a component may get, on one node at a time. Null: all.
+  std::function<bool(const std::string& kind, const std::string& component)> allows = nullptr;
 };
 
 struct ChaosPlan {

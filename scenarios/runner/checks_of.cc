@@ -18,6 +18,23 @@ namespace {
 // Of the operations that the schedule has, this share must have been acknowledged for a run to tell anything.
 constexpr double kEnoughShare = 0.25;
 
+bool has_event(const History& history, EventKind kind, std::string_view subject) {
+  return std::ranges::any_of(history.events,
+                             [&](const Event& event) { return event.kind == kind && event.subject == subject; });
+}
+
+// For a check that needs the whole load, such as one that waits for a failover.
+Check unless_stopped(Check check) {
+  check.run = [whole = check.run](const History& history) {
+    CheckResult result = whole(history);
+    if (result.judgement != Judgement::kFail || !has_event(history, EventKind::kNote, kStoppedEarly)) return result;
+    result.judgement = Judgement::kInconclusive;
+    result.summary = "the run was stopped early; until then: " + result.summary;
+    return result;
+  };
+  return check;
+}
+
 Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
   const auto word =
       std::ranges::find(language::check_words(), request.entry.kind,
@@ -25,12 +42,11 @@ Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
   if (word == language::check_words().end()) {
     return fail(ErrorKind::kHarness, "there is no check '{}'", request.entry.kind);
   }
-  return word->make(request);
-}
-
-bool has_event(const History& history, EventKind kind, std::string_view subject) {
-  return std::ranges::any_of(history.events,
-                             [&](const Event& event) { return event.kind == kind && event.subject == subject; });
+  std::vector<Check> checks = CHAMBER_TRY(word->make(request));
+  // An outage that is too long already stays too long.
+  if (word->of_service && request.entry.kind != "outage")
+    std::ranges::transform(checks, checks.begin(), unless_stopped);
+  return checks;
 }
 
 CheckResult judge_invariant(const language::Invariant& invariant, const Check& check, const History& history) {
@@ -84,7 +100,7 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
                           }});
   }
   for (const language::LoadEntry& entry : plan.load) {
-    checks.push_back(service_restored_check(*entry.name()));
+    checks.push_back(unless_stopped(service_restored_check(*entry.name())));
   }
   for (Check& check : checks) {
     for (const language::SkippedInvariant& skipped : plan.skip_invariants) {

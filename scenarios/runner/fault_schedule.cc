@@ -244,8 +244,12 @@ Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry&
   return chosen;
 }
 
+Instant FaultSchedule::latest_start(const language::FaultEntry& entry) const {
+  return time_of(entry.length ? entry.end() - kLeastHarm : *entry.at + kPatience);
+}
+
 std::optional<FaultSchedule::Chosen> FaultSchedule::choose(const language::FaultEntry& entry, std::size_t index) {
-  const Instant latest = time_of(entry.length ? entry.end() - kLeastHarm : *entry.at + kPatience);
+  const Instant latest = latest_start(entry);
   while (true) {
     auto chosen = resolve(entry, index);
     if (!*request_.plan.within_tolerance) {
@@ -328,17 +332,30 @@ Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::si
   FaultOutcome& outcome = outcomes_[index];
   outcome.name = entry.name();
   outcome.time_to_live = entry.end() - *entry.at + kTimeToLiveSlack;
-  auto made = make(entry, chosen->nodes, chosen->random);
-  if (!made) {
+  SafetyGuard* const guard = request_.guard;
+  if (guard == nullptr) return inject(entry, *chosen, outcome);
+  if (const Result<void> admitted = guard->admit(entry, chosen->nodes, latest_start(entry)); !admitted) {
     hurt_.leave(chosen->nodes);
+    not_done(entry.name(), admitted.error());
+    return {};
+  }
+  Result<void> ended = inject(entry, *chosen, outcome);
+  guard->release(entry);
+  return ended;
+}
+
+Result<void> FaultSchedule::inject(const language::FaultEntry& entry, Chosen& chosen, FaultOutcome& outcome) {
+  auto made = make(entry, chosen.nodes, chosen.random);
+  if (!made) {
+    hurt_.leave(chosen.nodes);
     // Nobody has the role now, or the like: it isn't done, and the run is told so. Anything else is the harness's.
     if (made.error().kind() == ErrorKind::kHarness) return tl::unexpected(made.error());
     not_done(entry.name(), made.error());
     return {};
   }
   if (breaks_harness(request_.plan, "faults_do_nothing")) made = std::make_unique<Harmless>(std::move(*made));
-  outcome.resolved = fmt::format("{}", fmt::join(chosen->nodes, ", "));
-  return hurt(entry, **made, chosen->nodes, outcome);
+  outcome.resolved = fmt::format("{}", fmt::join(chosen.nodes, ", "));
+  return hurt(entry, **made, chosen.nodes, outcome);
 }
 
 Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,

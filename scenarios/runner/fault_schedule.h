@@ -47,6 +47,9 @@ class FaultSchedule {
   [[nodiscard]] Instant time_of(Duration since_begin) const { return begin_ + postponed() + since_begin; }
   void stop_clock_for(std::jthread& fault);
   Result<void> carry_out(const language::FaultEntry& entry, std::size_t index);
+  // After this a fault that has to wait is not worth starting.
+  [[nodiscard]] Instant latest_start(const language::FaultEntry& entry) const;
+  Result<void> inject(const language::FaultEntry& entry, Chosen& chosen, FaultOutcome& outcome);
   Result<void> hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,
                     FaultOutcome& outcome);
   // What an entry says of it, with who knows the server; `node`: one of its targets.

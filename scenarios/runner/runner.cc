@@ -143,9 +143,12 @@ class Run {
       recorder_->event(EventKind::kNote, kAsynchronousCommits, "a failover can lose acknowledged commits");
     }
     CHAMBER_CHECK(hurt_under_load());
+    const std::string stopped = request_.guard == nullptr ? "" : request_.guard->why_stopped();
+    if (!stopped.empty()) recorder_->event(EventKind::kNote, kStoppedEarly, stopped);
     CHAMBER_CHECK(recorder_->close());
-    if (request_.stop.stop_requested()) outcome_.incomplete = "interrupted";
-    CHAMBER_CHECK(judge());
+    if (request_.stop.stop_requested()) outcome_.incomplete = stopped.empty() ? "interrupted" : "stopped: " + stopped;
+    // What was recorded before a stop condition is still checked.
+    CHAMBER_CHECK(judge(stopped.empty() ? request_.stop : std::stop_token()));
     return std::move(outcome_);
   }
 
@@ -238,12 +241,12 @@ class Run {
     }
   }
 
-  Result<void> judge() {
+  Result<void> judge(const std::stop_token& stop) {
     const History history = CHAMBER_TRY(load_history(request_.history_file));
     const auto budgets =
         with_derived_budgets(request_.platform.definitions(), plan_, CHAMBER_TRY(request_.platform.budgets()));
     CHAMBER_CHECK(save_budgets(budgets, request_.history_file.parent_path()));
-    const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan_, budgets, request_.stop));
+    const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan_, budgets, stop));
     request_.progress("check", fmt::format("{} checks", checks.size()));
     outcome_.verdict = run_checks(history, checks);
     outcome_.services = service_outside_faults(history);

@@ -61,6 +61,20 @@ struct LiveView {
   std::vector<Workload> workloads;
 };
 
+// Protects a platform that belongs to somebody else. Any thread.
+class SafetyGuard {
+ public:
+  virtual ~SafetyGuard() = default;
+  // Before a fault on these nodes, of which an action may have none. It may wait until `latest`. After an error the
+  // fault is not injected.
+  virtual Result<void> admit(const language::FaultEntry& fault, const std::vector<std::string>& nodes,
+                             Instant latest) = 0;
+  // After an admitted fault, when its nodes are back or were given up.
+  virtual void release(const language::FaultEntry& fault) = 0;
+  // The stop condition that requested RunRequest::stop. Empty when none did.
+  [[nodiscard]] virtual std::string why_stopped() const = 0;
+};
+
 struct RunRequest {
   const language::Plan& plan;
   Platform& platform;
@@ -68,6 +82,7 @@ struct RunRequest {
   std::stop_token stop;
   RunProgress progress;
   std::function<void(const LiveView&)> live = {};  // from a thread of its own; may be empty
+  SafetyGuard* guard = nullptr;
 };
 
 // An error means that the harness could not run the scenario; a system that misbehaves is in the verdict.
