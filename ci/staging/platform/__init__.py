@@ -1,0 +1,1 @@
+"""The components that the owner runs. Each has its manifests beside it."""
