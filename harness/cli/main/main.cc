@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <optional>
 
+#include "fixtures/fault_agent/agent.h"
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/cluster_keeper.h"
 #include "fixtures/kind/faults/fault_holder.h"
@@ -67,6 +68,7 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
   }
   if (words[0] == chamber::kind::kPacketHolderCommand) return chamber::kind::run_packet_holder(words);
   if (words[0] == chamber::kind::kFaultHolderCommand) return chamber::kind::run_fault_holder();
+  if (words[0] == chamber::fault_agent::kCommand) return chamber::fault_agent::run_agent(words);
   if (words[0] == chamber::kind::kNodeReturnsCommand && words.size() == 2) {
     return chamber::kind::run_node_returns(words[1]);
   }
