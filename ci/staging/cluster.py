@@ -163,7 +163,7 @@ class Cluster:
             try:
                 for line in kind.stdout or ():
                     if "Writing configuration" in line and "Writing configuration" not in output:
-                        self._isolate()  # the node has booted, and Kubernetes has not started yet
+                        self._isolate()  # the node exists, and Kubernetes has not started yet
                     output += line
             except BaseException:
                 kind.kill()
@@ -171,6 +171,8 @@ class Cluster:
         require(kind.returncode == 0, f"kind could not create the cluster:\n{output[-4000:]}")
 
     def _isolate(self) -> None:
+        # Before it becomes systemd, the node's entry point saves and restores all rules, which would lose some of ours.
+        eventually("the node to boot", lambda: self.on_node("grep", "-qx", "systemd", "/proc/1/comm"), every=0.1)
         self.on_node("bash", "-c", isolation.script(self.node_address))
 
     def _add_tester(self) -> None:

@@ -9,15 +9,19 @@ DOCKER_RESOLVER = "127.0.0.11"
 
 
 def script(node_address: str) -> str:
-    """Returns a bash script for the node that adds the missing rules and tests them. Services are translated to pods first."""
+    """Returns a bash script for the node that sets the rules and tests them. Services are translated to pods first."""
     return f"""set -eu
 ip route replace unreachable {POD_SUBNET}
 rule() {{ iptables -w -t "$1" -C "${{@:3}}" 2>/dev/null || iptables -w -t "$1" "${{@:2}}"; }}
 chain() {{
-  iptables -w -t $1 -S STAGING-EGRESS >/dev/null 2>&1 || iptables -w -t $1 -N STAGING-EGRESS
-  rule $1 -A STAGING-EGRESS -m conntrack --ctdir REPLY -j RETURN
-  for inside in 127.0.0.0/8 {POD_SUBNET} {node_address}; do rule $1 -A STAGING-EGRESS -d $inside -j RETURN; done
-  rule $1 -A STAGING-EGRESS -j $2
+  iptables-restore -w --noflush <<END
+*$1
+:STAGING-EGRESS - [0:0]
+-A STAGING-EGRESS -m conntrack --ctdir REPLY -j RETURN
+-A STAGING-EGRESS -d 127.0.0.0/8,{POD_SUBNET},{node_address} -j RETURN
+-A STAGING-EGRESS -j $2
+COMMIT
+END
 }}
 # REJECT lets a client fail at once. DROP in mangle catches what kube-proxy's chains accept ahead of it.
 chain filter REJECT
