@@ -1,6 +1,7 @@
 #include "matrix/run/machine_use.h"
 
 #include <fmt/format.h>
+#include <sched.h>
 #include <sys/statfs.h>
 #include <unistd.h>
 
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "harness/base/proc.h"
+#include "matrix/run/cgroup_limits.h"
 
 namespace chamber::matrix {
 namespace {
@@ -60,8 +62,11 @@ MachineUse use_of(pid_t root) {
 }
 
 Machine this_machine() {
-  return {static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)), machine_memory_mib("MemTotal"),
-          machine_memory_mib("MemAvailable")};
+  Machine machine{static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)), machine_memory_mib("MemTotal"),
+                  machine_memory_mib("MemAvailable")};
+  cpu_set_t allowed;
+  if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) machine.cpus = CPU_COUNT(&allowed);
+  return within_cgroups(machine, process_text(getpid(), "cgroup"), "/sys/fs/cgroup");
 }
 
 }  // namespace chamber::matrix

@@ -13,7 +13,7 @@ struct MachineUse {
 // Zero when the process has gone.
 [[nodiscard]] MachineUse use_of(pid_t root);
 
-// What this machine has to offer.
+// What this machine has to offer to this process, within its CPU affinity and the limits of its cgroups.
 struct Machine {
   int cpus = 1;
   double memory_mib = 0;     // all
