@@ -1,2 +1,3 @@
 chamber_folder(chamber_matrix LINKS chamber_words chamber_process HEAVY_TESTS)
 chamber_data(*.yaml WITHOUT side-by-side)
+add_subdirectory(job)

@@ -91,6 +91,35 @@ void add_history_commands(CLI::App& app, Arguments& a) {
   exporting->add_option("--out", a.exporting.out, "The output file (default: standard output)")->type_name("FILE");
 }
 
+void add_matrix_job_options(CLI::App& job, MatrixOptions& matrix) {
+  const auto text = [&](const char* name, std::string& value, const char* type, const char* about) {
+    return job.add_option(name, value, about)->type_name(type)->capture_default_str();
+  };
+  matrix::JobSettings& settings = matrix.job.settings;
+  text("--context", matrix.job.context, "NAME", "The kubectl context of the cluster; the current one is never used");
+  text("--namespace", settings.name_space, "NAME", "A namespace that admits privileged pods")->required();
+  text("--image", settings.image, "IMAGE", "An image with this version of chamber and the servers")->required();
+  job.add_option("--shards", matrix.shards, "The number of shards (default: based on the estimated duration)")
+      ->check(CLI::Range(1, matrix::kMostJobShards));
+  job.add_option("--parallelism", settings.parallelism, "The maximum number of pods at a time (default: all shards)")
+      ->check(CLI::Range(1, matrix::kMostJobShards));
+  text("--jobs", matrix.jobs, "NUMBER", "The maximum number of parallel cases in a pod, or auto");
+  text("--cpu", settings.cpu, "QUANTITY", "The CPU request of a pod");
+  text("--memory", settings.memory, "QUANTITY", "The memory request and limit of a pod");
+  job.add_option("--node-selector", settings.node_selectors, "Only nodes with this label; may be repeated")
+      ->type_name("KEY=VALUE")
+      ->allow_extra_args(false);
+  job.add_option("--tolerate", settings.tolerations, "Also nodes with this taint; may be repeated")
+      ->type_name("KEY")
+      ->allow_extra_args(false);
+  text("--service-account", settings.service_account, "NAME", "The pods' service account, for its image pull secrets");
+  text("--start-timeout", matrix.job.start_timeout, "DURATION", "Give up when no shard has run for this long");
+  text("--abandon-after", matrix.job.abandon_after, "DURATION",
+       "Kubernetes stops the Job when this command has been gone for this long");
+  job.add_option("--out", matrix.out, "The output directory (default: a new one under --runs)")->type_name("FOLDER");
+  job.add_flag("--print", matrix.job.print, "Print the Job's manifest and create nothing");
+}
+
 void add_matrix_commands(CLI::App& app, Arguments& a) {
   CLI::App* const matrix =
       app.add_subcommand("matrix", "Plan and run scenarios across environments, versions and substrates")
@@ -126,6 +155,8 @@ void add_matrix_commands(CLI::App& app, Arguments& a) {
   run->add_option("--jobs", a.matrix.jobs, "The maximum number of parallel cases, or auto")
       ->type_name("NUMBER")
       ->capture_default_str();
+  run->add_option("--cpus", a.matrix.cpus, "The number of CPUs that --jobs auto may fill (default: all)")
+      ->check(CLI::Range(1, 100'000));
   run->add_option("--out", a.matrix.out, "The output directory (default: a new one under --runs)")->type_name("FOLDER");
   run->add_flag("--resume", a.matrix.resume, "Resume the interrupted matrix in --out");
   run->add_flag("--fail-fast", a.matrix.fail_fast, "Start no more cases after one did not pass");
@@ -133,6 +164,7 @@ void add_matrix_commands(CLI::App& app, Arguments& a) {
                   "The file that records the time and memory of each case (default: costs.json under --runs)")
       ->type_name("FILE");
   run->add_option("--runner", a.matrix.runner)->group("");  // for tests: a program in place of `chamber run`
+  add_matrix_job_options(*named("job", "Run the shards as an Indexed Job on an existing Kubernetes cluster"), a.matrix);
   CLI::App* const merge = matrix->add_subcommand("merge", "Merge the results of the shards of one plan");
   merge->add_option("folder", a.matrix.in, "The directories of the shards")->type_name("FOLDER")->required();
   merge->add_option("--out", a.matrix.out, "The output directory (default: merged)")->type_name("FOLDER");

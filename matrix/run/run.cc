@@ -109,12 +109,7 @@ class Runner {
     std::string why_not;
   };
 
-  // Neither a violation nor a known defect is retried: a later pass would not undo it.
-  [[nodiscard]] bool is_done(const State& state) const {
-    if (state.attempts.empty()) return false;
-    return is_expected(status_of(state.attempts)) || !state.attempts.back().facts.violations.empty() ||
-           static_cast<std::int64_t>(state.attempts.size()) > plan_.retries;
-  }
+  [[nodiscard]] bool is_done(const State& state) const { return is_settled(state.attempts, plan_.retries); }
 
   void count(const State& state) {
     ++done_;
@@ -419,6 +414,13 @@ class Runner {
 };
 
 }  // namespace
+
+// Neither a violation nor a known defect is retried: a later pass would not undo it.
+bool is_settled(const std::vector<Attempt>& attempts, std::int64_t retries) {
+  if (attempts.empty()) return false;
+  return is_expected(status_of(attempts)) || !attempts.back().facts.violations.empty() ||
+         static_cast<std::int64_t>(attempts.size()) > retries;
+}
 
 Result<MatrixResult> run(const Plan& plan, const RunOptions& options, Watcher& watcher) {
   return Runner(plan, options, watcher).run();

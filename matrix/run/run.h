@@ -66,6 +66,9 @@ struct RunOptions {
   std::function<bool()> interrupted = [] { return false; };
 };
 
+// True when a case is not run again after these attempts.
+[[nodiscard]] bool is_settled(const std::vector<Attempt>& attempts, std::int64_t retries);
+
 // From one thread, which must live until it returns. kInput when the folder is of another plan or in use. A result that
 // is `interrupted` is not whole; --resume goes on.
 [[nodiscard]] Result<MatrixResult> run(const Plan& plan, const RunOptions& options, Watcher& watcher);

@@ -52,6 +52,7 @@ int dispatch_matrix(const CLI::App& matrix, Arguments& a) {
   const CLI::App* const command = matrix.get_subcommands().front();
   if (command->get_name() == "merge") return matrix_merge_command(a.matrix);
   if (command->count("--retries") > 0) a.matrix.retries = a.retries;
+  if (command->get_name() == "job") return matrix_job_command(a.matrix);
   return command->get_name() == "plan" ? matrix_plan_command(a.matrix) : matrix_run_command(a.matrix);
 }
 
@@ -66,6 +67,7 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
     const auto options = chamber::kind::cluster_keeper_options(words);
     return options ? chamber::kind::run_cluster_keeper(*options) : chamber::report_error(options.error());
   }
+  if (const auto code = chamber::matrix_shard_command(words)) return code;
   if (words[0] == chamber::kind::kPacketHolderCommand) return chamber::kind::run_packet_holder(words);
   if (words[0] == chamber::kind::kFaultHolderCommand) return chamber::kind::run_fault_holder();
   if (words[0] == chamber::fault_agent::kCommand) return chamber::fault_agent::run_agent(words);

@@ -15,11 +15,14 @@
 #include "harness/cli/matrix/matrix_view.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
+#include "harness/document/quantity.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/typed.h"
 #include "harness/session/wire_format.h"
+#include "matrix/job/job.h"
+#include "matrix/job/shard_pod.h"
 #include "matrix/merge.h"
 #include "matrix/pages.h"
 #include "matrix/plan/plan.h"
@@ -227,6 +230,7 @@ Result<int> run(const MatrixOptions& options) {
                              .cannot = {}};
   running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
   if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
   Targets targets;
   if (options.runner.empty()) {
     // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
@@ -242,6 +246,48 @@ Result<int> run(const MatrixOptions& options) {
   keep_results(options.common, out);
   if (result.interrupted)
     std::fputs(fmt::format("interrupted; --out {} --resume goes on\n", out.string()).c_str(), stderr);
+  return result.exit_code();
+}
+
+Result<Duration> duration_of_option(const std::string& text, std::string_view option) {
+  const auto duration = document::parse_duration(text);
+  if (!duration) return fail(ErrorKind::kInput, "{}: {}", option, duration.error());
+  return *duration;
+}
+
+Result<int> run_as_job(const MatrixOptions& options) {
+  if (!options.common.servers.empty()) {
+    return fail(ErrorKind::kInput, "--server names a path on this machine; put the server into the image instead");
+  }
+  if (options.jobs != "auto") CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  const matrix::Plan made = CHAMBER_TRY(plan_of(options));
+  if (made.cases.empty()) return fail(ErrorKind::kInput, "{} has no cases", made.matrix);
+  matrix::JobOptions job{
+      .settings = options.job.settings,
+      .folder = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out),
+      .project = CHAMBER_TRY(language::own_project()),
+      .start_timeout = CHAMBER_TRY(duration_of_option(options.job.start_timeout, "--start-timeout")),
+      .interrupted = [] { return interrupted(); }};
+  job.settings.jobs = options.jobs;
+  job.settings.lease = CHAMBER_TRY(duration_of_option(options.job.abandon_after, "--abandon-after"));
+  const int shards =
+      options.shards > 0 ? options.shards : matrix::shards_for(made, kShardSeconds, matrix::kMostJobShards);
+  job.settings.shards = std::min(shards, static_cast<int>(made.cases.size()));
+  const json manifest = CHAMBER_TRY(matrix::job_manifest(matrix::job_name(made.matrix, "00000000"), job.settings));
+  if (options.job.print) {
+    std::fputs((manifest.dump(2, ' ', false, json::error_handler_t::replace) + "\n").c_str(), stdout);
+    return 0;
+  }
+  if (options.job.context.empty()) {
+    return fail(ErrorKind::kInput, "name the cluster with --context; chamber never uses kubectl's current context");
+  }
+  const auto kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(options.job.context));
+  matrix::MatrixResult result = CHAMBER_TRY([&] {
+    MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+    return matrix::run_job(made, kubectl, job, view);
+  }());
+  CHAMBER_CHECK(report(result, job.folder, options.common));
+  keep_results(options.common, job.folder);
   return result.exit_code();
 }
 
@@ -284,6 +330,16 @@ int matrix_plan_command(const MatrixOptions& options) {
 
 int matrix_run_command(const MatrixOptions& options) {
   return finish(run(options));
+}
+
+int matrix_job_command(const MatrixOptions& options) {
+  return finish(run_as_job(options));
+}
+
+std::optional<int> matrix_shard_command(const std::vector<std::string>& words) {
+  if (words.front() != matrix::kShardPodCommand) return std::nullopt;
+  install_interrupt_handlers();
+  return finish(matrix::run_in_shard_pod(words, [] { return interrupted(); }));
 }
 
 int matrix_merge_command(const MatrixOptions& options) {

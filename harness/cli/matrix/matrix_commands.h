@@ -1,4 +1,4 @@
-// `chamber matrix plan|run|merge` and `chamber gate`.
+// `chamber matrix plan|run|job|merge` and `chamber gate`.
 #pragma once
 
 #include <filesystem>
@@ -8,9 +8,18 @@
 #include <vector>
 
 #include "harness/cli/commands.h"
+#include "matrix/job/manifest.h"
 #include "matrix/result.h"
 
 namespace chamber {
+
+struct MatrixJobOptions {
+  std::string context;
+  matrix::JobSettings settings;
+  std::string start_timeout = "10m";
+  std::string abandon_after = "5m";
+  bool print = false;
+};
 
 struct MatrixOptions {
   CommonOptions common;
@@ -20,6 +29,7 @@ struct MatrixOptions {
   bool check = false;            // plan: list the cases that cannot run on this machine instead
   std::string shard = "1/1";     // run
   std::string jobs = "auto";     // run
+  int cpus = 0;                  // run: 0 means all
   std::filesystem::path out;
   bool resume = false;
   bool fail_fast = false;
@@ -29,10 +39,14 @@ struct MatrixOptions {
   std::filesystem::path costs;            // run: what cases took before; empty: beside the runs
   std::string runner;                     // run, for tests: a program in place of `chamber run`
   std::vector<std::filesystem::path> in;  // merge: folders of shards
+  MatrixJobOptions job = {};
 };
 int matrix_plan_command(const MatrixOptions& options);
 int matrix_run_command(const MatrixOptions& options);
+int matrix_job_command(const MatrixOptions& options);
 int matrix_merge_command(const MatrixOptions& options);
+// What the pods of `chamber matrix job` run; nothing when the words are another command.
+[[nodiscard]] std::optional<int> matrix_shard_command(const std::vector<std::string>& words);
 
 // The servers that the matrix needs beyond those of a plain `chamber servers get`: "prometheus", "vault@1.21.1".
 [[nodiscard]] Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name);

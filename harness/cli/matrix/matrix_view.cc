@@ -96,6 +96,10 @@ void MatrixView::ended(const matrix::CaseResult& test) {
                    seconds_text(test.seconds()), why));
 }
 
+void MatrixView::note(const std::string& text) {
+  line(escape_terminal(text));
+}
+
 void MatrixView::look(const matrix::Progress& progress) {
   progress_ = progress;
   draw();

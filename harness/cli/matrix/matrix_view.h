@@ -6,11 +6,11 @@
 
 #include "harness/base/clock.h"
 #include "harness/session/progress.h"
-#include "matrix/run/run.h"
+#include "matrix/job/collector.h"
 
 namespace chamber {
 
-class MatrixView : public matrix::Watcher {
+class MatrixView : public matrix::JobWatcher {
  public:
   explicit MatrixView(ProgressStyle style) : style_(style), begin_(now()) {}
   ~MatrixView() override { clear(); }
@@ -21,6 +21,7 @@ class MatrixView : public matrix::Watcher {
   void retried(const matrix::Case& test, const matrix::Attempt& attempt) override;
   void ended(const matrix::CaseResult& test) override;
   void look(const matrix::Progress& progress) override;
+  void note(const std::string& text) override;
 
  private:
   void line(const std::string& text);

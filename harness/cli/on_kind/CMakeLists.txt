@@ -12,3 +12,6 @@ gtest_discover_tests(chamber_on_kind_itests DISCOVERY_MODE PRE_TEST WORKING_DIRE
 add_executable(chamber_test_service test_service.cc)
 target_link_libraries(chamber_test_service PRIVATE chamber_options)
 target_link_options(chamber_test_service PRIVATE -static)
+
+add_test(NAME MatrixJob COMMAND python3 -m ci.staging.matrix_job_test WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(MatrixJob PROPERTIES LABELS kind TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT "CHAMBER_BUILD=${CMAKE_BINARY_DIR}")

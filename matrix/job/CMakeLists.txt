@@ -1,0 +1,1 @@
+chamber_folder(chamber_matrix_job LINKS chamber_matrix chamber_kubectl)

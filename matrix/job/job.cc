@@ -1,0 +1,315 @@
+#include "matrix/job/job.h"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <memory>
+#include <set>
+
+#include "harness/base/eventually.h"
+#include "harness/base/random.h"
+#include "harness/base/version.h"
+#include "harness/base/whole_file.h"
+#include "harness/document/quantity.h"
+#include "matrix/job/project_files.h"
+#include "matrix/job/shard_link.h"
+#include "matrix/job/shard_pod.h"
+
+namespace chamber::matrix {
+namespace {
+
+namespace fs = std::filesystem;
+using kubernetes::member_at;
+using kubernetes::string_at;
+using nlohmann::json;
+
+constexpr Duration kJobPoll = std::chrono::seconds(2);
+constexpr Duration kJobRequest = std::chrono::seconds(30);
+constexpr Duration kJobRemoval = std::chrono::minutes(2);
+
+// Null unless the object has this condition.
+json true_condition(const json& object, std::string_view type) {
+  for (const json& condition : member_at(object, "/status/conditions")) {
+    if (string_at(condition, "/type") == type && string_at(condition, "/status") == "True") return condition;
+  }
+  return {};
+}
+
+// The end of a container's output, on one line.
+std::string last_words(std::string text) {
+  constexpr std::size_t kMost = 400;
+  text.erase(text.find_last_not_of(" \n") + 1);
+  if (text.size() > kMost) text.erase(0, text.find_first_of(" \n", text.size() - kMost));
+  std::ranges::replace(text, '\n', ' ');
+  return text;
+}
+
+Result<ShardInput> prepare_input(const Plan& plan, const JobOptions& options) {
+  ShardInput input = {{"plan.json", options.folder / "plan.json"}};
+  for (const std::string& path : CHAMBER_TRY(project_files(options.project, options.folder))) {
+    input[".chamber/" + path] = options.project / path;
+  }
+  std::error_code problem;
+  fs::create_directories(options.folder, problem);
+  if (problem) return fail(ErrorKind::kInput, "creating {}: {}", options.folder.string(), problem.message());
+  if (!fs::is_empty(options.folder, problem)) {
+    return fail(ErrorKind::kInput, "{} is not empty; name another directory with --out", options.folder.string());
+  }
+  if (chmod(options.folder.c_str(), 0700) != 0) return fail_errno(errno, "restricting {}", options.folder.string());
+  CHAMBER_CHECK(write_whole(input["plan.json"], to_json(plan).dump(1)));
+  return input;
+}
+
+class JobRun {
+ public:
+  JobRun(const kubernetes::Kubectl& kubectl, const JobOptions& options, std::string name, const ShardInput& input,
+         Collector& collector)
+      : kubectl_(kubectl),
+        options_(options),
+        space_(options.settings.name_space),
+        name_(std::move(name)),
+        input_(input),
+        collector_(collector) {}
+
+  // Until every shard is whole or the Job has ended.
+  Result<void> run(const json& manifest) {
+    CHAMBER_CHECK(create(manifest));
+    Instant answered = now();
+    while (true) {
+      const Result<bool> ended = look();
+      if (ended && *ended) return {};
+      if (ended) {
+        answered = now();
+      } else if (!is_passing(ended.error()) || now() > answered + options_.settings.lease) {
+        return tl::unexpected(ended.error());
+      }
+      for (const Deadline next = Deadline::in(kJobPoll); !next.expired();) {
+        if (is_whole()) return {};
+        if (options_.interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
+        collector_.show_progress();
+        static_cast<void>(sleep_until(now() + std::chrono::milliseconds(250), {}));
+      }
+    }
+  }
+
+  // The connections stay open meanwhile, so that pods that are stopped can send what they have.
+  Result<void> remove() {
+    if (!may_exist_) return {};
+    const Wait wait{.what = "its pods to end",
+                    .deadline = Deadline::in(uid_.empty() ? Duration() : kJobRemoval),
+                    .pause_first = std::chrono::milliseconds(500),
+                    .pause_longest = kJobPoll};
+    const json foreground = {{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"propagationPolicy", "Foreground"}};
+    Result<void> gone = eventually(wait, [&]() -> Result<void> {
+      if (CHAMBER_TRY(call("DELETE", job_path(), foreground)).is_null()) return {};
+      return fail(ErrorKind::kUnavailable, "the Job is being deleted");
+    });
+    links_.clear();
+    return gone;
+  }
+
+  [[nodiscard]] bool is_whole() const {
+    for (int shard = 1; shard <= options_.settings.shards; ++shard) {
+      if (!collector_.is_whole(shard)) return false;
+    }
+    return true;
+  }
+
+ private:
+  static bool is_passing(const Error& error) {
+    return error.kind() == ErrorKind::kUnavailable || error.kind() == ErrorKind::kTimeout;
+  }
+
+  [[nodiscard]] std::string jobs_path() const { return fmt::format("/apis/batch/v1/namespaces/{}/jobs", space_); }
+  [[nodiscard]] std::string job_path() const { return jobs_path() + "/" + name_; }
+
+  Result<json> call(std::string_view method, const std::string& path, const json& body = {}) const {
+    return kubectl_.call(method, path, body, Deadline::in(kJobRequest));
+  }
+
+  Result<void> create(const json& manifest) {
+    created_ = last_connected_ = now();
+    const Result<json> job = call("POST", jobs_path(), manifest).context("creating the Job");
+    may_exist_ = job ? !job->is_null() : is_passing(job.error());
+    if (!job) return tl::unexpected(job.error());
+    if (job->is_null()) {
+      return fail(ErrorKind::kInput, "the context {} has no namespace {}; create it first", kubectl_.context(), space_);
+    }
+    uid_ = string_at(*job, "/metadata/uid");
+    if (member_at(*job, "/spec/backoffLimitPerIndex").is_null()) {
+      return fail(ErrorKind::kInput, "the cluster ignores backoffLimitPerIndex; it needs Kubernetes 1.29 or later");
+    }
+    collector_.note(fmt::format("created the Job {}/{} with {} shards", space_, name_, options_.settings.shards));
+    return {};
+  }
+
+  // True when the Job has ended.
+  Result<bool> look() {
+    const json job = CHAMBER_TRY(call("GET", job_path()));
+    if (string_at(job, "/metadata/uid") != uid_ || !member_at(job, "/metadata/deletionTimestamp").is_null()) {
+      return fail(ErrorKind::kHarness, "the Job {}/{} was deleted", space_, name_);
+    }
+    const json failed = true_condition(job, "Failed");
+    const bool ended = !failed.is_null() || !true_condition(job, "Complete").is_null();
+    if (!ended) CHAMBER_CHECK(renew(job));
+    const json pods =
+        CHAMBER_TRY(call("GET", fmt::format("/api/v1/namespaces/{}/pods?labelSelector=job-name%3D{}", space_, name_)));
+    CHAMBER_CHECK(look_at_pods(member_at(pods, "/items")));
+    if (!failed.is_null()) {
+      return fail(ErrorKind::kHarness, "the Job failed ({}){}", string_at(failed, "/message"), last_trouble());
+    }
+    if (!ended && member_at(job, "/status/active").is_null()) CHAMBER_CHECK(look_at_events(job));
+    CHAMBER_CHECK(look_at_links());
+    return ended;
+  }
+
+  // The first renewal is at once, so that a missing right shows before any work is done.
+  Result<void> renew(json job) {
+    const Duration lease = options_.settings.lease;
+    if (renewed_ && now() < *renewed_ + lease / 5) return {};
+    job["spec"]["activeDeadlineSeconds"] = std::chrono::ceil<std::chrono::seconds>(now() - created_ + lease).count();
+    const Result<json> stored = call("PUT", job_path(), job).context("moving the Job's deadline");
+    if (stored) renewed_ = now();
+    // After a conflict with the Job's controller the next look tries again.
+    if (!stored && !is_passing(stored.error())) return tl::unexpected(stored.error());
+    return {};
+  }
+
+  Result<void> look_at_events(const json& job) {
+    const auto trouble = CHAMBER_TRY(kubernetes::trouble_of_job(kubectl_, space_, job, Deadline::in(kJobRequest)));
+    if (trouble.text.empty()) return {};
+    if (trouble.hopeless && !collector_.has_begun()) {
+      const bool of_security = trouble.text.starts_with("Pod Security");
+      return fail(ErrorKind::kInput, "{}{}", trouble.text,
+                  of_security ? "\nShards are privileged pods. Give them a namespace of their own, with the label "
+                                "pod-security.kubernetes.io/enforce=privileged."
+                              : "");
+    }
+    // Each event names another pod.
+    if (std::exchange(trouble_, trouble.text).empty()) collector_.note(trouble.text);
+    return {};
+  }
+
+  Result<void> look_at_pods(json pods) {
+    if (!pods.is_array()) pods = json::array();
+    std::stable_sort(pods.begin(), pods.end(), [](const json& a, const json& b) {
+      return string_at(a, "/metadata/creationTimestamp") < string_at(b, "/metadata/creationTimestamp");
+    });
+    std::map<int, ShardPod> running;
+    for (const json& object : pods) {
+      const std::optional<ShardPod> pod = collector_.pod_of_job(object, uid_);
+      if (!pod) continue;
+      if (string_at(object, "/status/phase") == "Running") running[pod->shard] = *pod;
+      if (!told_of_.contains(pod->uid)) CHAMBER_CHECK(look_at_pod(*pod, object));
+    }
+    std::erase_if(links_, [&](const auto& link) {
+      const auto pod = running.find(link.first);
+      // A pod that has ended may still have bytes on the way.
+      return pod == running.end() ? !link.second->is_connected() : pod->second.uid != link.second->pod().uid;
+    });
+    for (const auto& [shard, pod] : running) {
+      if (links_.contains(shard) || !collector_.admit(pod)) continue;
+      collector_.note(fmt::format("shard {} runs in the pod {}", shard, pod.name));
+      links_[shard] = std::make_unique<ShardLink>(kubectl_, space_, pod, input_, collector_);
+    }
+    return {};
+  }
+
+  Result<void> look_at_pod(const ShardPod& pod, const json& object) {
+    kubernetes::PodTrouble trouble = kubernetes::trouble_of_pod(object);
+    const json& end = member_at(object, "/status/containerStatuses/0/state/terminated");
+    const json disruption = true_condition(object, "DisruptionTarget");
+    if (!disruption.is_null()) {
+      trouble = {fmt::format("its pod was evicted ({})", string_at(disruption, "/reason"))};
+      told_of_.insert(pod.uid);
+    } else if (trouble.text.empty() && string_at(object, "/status/phase") == "Failed") {
+      trouble = trouble_of_end(end, object);
+      told_of_.insert(pod.uid);
+    }
+    if (trouble.text.empty() || collector_.is_whole(pod.shard)) return {};
+    if (trouble.hopeless && !collector_.has_begun()) return fail(ErrorKind::kInput, "{}", trouble.text);
+    trouble_ = trouble.text;
+    collector_.explain(pod.shard, trouble.text);
+    return {};
+  }
+
+  [[nodiscard]] kubernetes::PodTrouble trouble_of_end(const json& end, const json& pod) const {
+    if (!end.is_object()) return {"its pod failed: " + string_at(pod, "/status/message")};
+    const std::string said = last_words(string_at(end, "/message"));
+    if (member_at(end, "/exitCode") == kShardWrongVersion) {
+      return {fmt::format("the image {} does not have chamber {}; build it from this version. It said: {}",
+                          options_.settings.image, version(), said),
+              true};
+    }
+    if (string_at(end, "/reason") == "OOMKilled") return {"its pod ran out of memory; raise --memory"};
+    return {fmt::format("its pod ended with exit code {}: {}", member_at(end, "/exitCode").dump(), said)};
+  }
+
+  Result<void> look_at_links() {
+    for (const auto& [shard, link] : links_) {
+      if (link->is_connected()) last_connected_ = now();
+      const std::optional<Error> error = link->error();
+      if (!error) continue;
+      const Error told = error->context("the connection to " + link->pod().name);
+      if (!is_passing(told)) return tl::unexpected(told);
+      trouble_ = told.message();
+    }
+    if (now() < last_connected_ + options_.start_timeout) return {};
+    return fail(ErrorKind::kHarness, "no shard has run for {} (--start-timeout){}",
+                document::to_text(options_.start_timeout), last_trouble());
+  }
+
+  [[nodiscard]] std::string last_trouble() const { return trouble_.empty() ? "" : "; last seen: " + trouble_; }
+
+  const kubernetes::Kubectl& kubectl_;
+  const JobOptions& options_;
+  const std::string space_;
+  const std::string name_;
+  const ShardInput& input_;
+  Collector& collector_;
+  bool may_exist_ = false;
+  std::string uid_;
+  Instant created_;
+  Instant last_connected_;
+  std::optional<Instant> renewed_;
+  std::string trouble_;
+  std::set<std::string> told_of_;  // pods whose end was reported
+  std::map<int, std::unique_ptr<ShardLink>> links_;
+};
+
+}  // namespace
+
+Result<MatrixResult> run_job(const Plan& plan, const kubernetes::Kubectl& kubectl, const JobOptions& options,
+                             JobWatcher& watcher) {
+  const std::string name = job_name(plan.matrix, random_hex(4));
+  const json manifest = CHAMBER_TRY(job_manifest(name, options.settings));
+  const ShardInput input = CHAMBER_TRY(prepare_input(plan, options));
+  const std::string started = wall_time_utc();
+  const Instant begin = now();
+  Collector collector(plan, options.settings.shards, options.folder, watcher);
+  JobRun job(kubectl, options, name, input, collector);
+  const Result<void> ran = job.run(manifest);
+  const double wall_s = seconds(now() - begin);
+  std::vector<std::string> notes;
+  if (!ran && collector.has_begun()) collector.note("stopping the Job: " + ran.error().message());
+  if (const Result<void> removed = job.remove(); !removed) {
+    notes.push_back(fmt::format("The Job {}/{} may still exist. It expires by itself. Deleting it: {}",
+                                options.settings.name_space, name, removed.error().message()));
+    collector.note(notes.back());
+  }
+  if (!ran && !collector.has_begun()) {
+    // The same --out serves the next try.
+    std::error_code ignored;
+    fs::remove(input.at("plan.json"), ignored);
+    fs::remove(options.folder, ignored);
+    return tl::unexpected(ran.error());
+  }
+  MatrixResult result = CHAMBER_TRY(collector.result(ran ? "the Job ended without it" : ran.error().message()));
+  result.started = started;
+  result.wall_s = wall_s;
+  result.interrupted = !ran && ran.error().kind() == ErrorKind::kInterrupted && !job.is_whole();
+  result.notes.insert(result.notes.end(), notes.begin(), notes.end());
+  return result;
+}
+
+}  // namespace chamber::matrix
