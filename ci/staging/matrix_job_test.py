@@ -213,6 +213,13 @@ class MatrixJobTest(unittest.TestCase):
         self.assertEqual(self.result()["cells"][-1]["status"], "not run")
         self.assertEqual(self.left(), [])
 
+    def test_two_pods_run_at_a_time(self) -> None:
+        job = self.start_job(parallelism="2", only="first", times="2")
+        self.assertEqual(job.wait(), 0)
+        self.assertRegex(job.output, r"(?s)begin .*begin .*passed .*passed ")
+        self.assertEqual(sorted(case["attempts"][0]["folder"][:7] for case in self.result()["cells"]), ["shard-1", "shard-2"])
+        self.assertEqual(self.left(), [])
+
     def test_a_lost_connection_is_made_again(self) -> None:
         job = self.start_job(shards="1", only="first")
         job.await_output("begin ")
