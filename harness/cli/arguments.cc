@@ -113,8 +113,8 @@ void add_matrix_job_options(CLI::App& job, MatrixOptions& matrix) {
       ->type_name("KEY")
       ->allow_extra_args(false);
   text("--service-account", settings.service_account, "NAME", "The pods' service account, for its image pull secrets");
-  text("--start-timeout", matrix.job.start_timeout, "DURATION", "Give up when no shard has run for this long");
-  text("--abandon-after", matrix.job.abandon_after, "DURATION",
+  text("--start-timeout", matrix.job.start_timeout, "TIME", "Give up when no shard has run for this long");
+  text("--abandon-after", matrix.job.abandon_after, "TIME",
        "Kubernetes stops the Job when this command has been gone for this long");
   job.add_option("--out", matrix.out, "The output directory (default: a new one under --runs)")->type_name("FOLDER");
   job.add_flag("--print", matrix.job.print, "Print the Job's manifest and create nothing");

@@ -72,7 +72,7 @@ class Complete : public testing::Test {
 TEST_F(Complete, Commands) {
   EXPECT_THAT(words({""}), AllOf(IsSupersetOf({"run", "matrix", "up"}), Not(Contains("manual"))));
   EXPECT_THAT(words({"ma"}), ElementsAre("matrix"));
-  EXPECT_THAT(words({"--json", "matrix", ""}), ElementsAre("plan", "run", "merge"));
+  EXPECT_THAT(words({"--json", "matrix", ""}), ElementsAre("plan", "run", "job", "merge"));
   EXPECT_EQ(complete(app_, {"doct"}).at(0).about, "Check that this machine can run chamber");
   EXPECT_THAT(words({}), IsEmpty());
   EXPECT_THAT(words({"no-such-command", ""}), IsEmpty());
@@ -145,7 +145,7 @@ TEST(CompleteNames, KnowsEachTypeThatCanBeListed) {
   std::set<std::string> types;
   add_types(app, types);
   for (const char* free : {"TEXT", "FILE", "FOLDER", "NAME", "NUMBER", "TIME", "PART", "INT", "UINT", "FLOAT",
-                           "PATH=VALUE", "NAME=PATH", "YYYY-MM-DD"}) {
+                           "PATH=VALUE", "NAME=PATH", "YYYY-MM-DD", "IMAGE", "QUANTITY", "KEY", "KEY=VALUE"}) {
     types.erase(free);
   }
   for (const char* live : {"CELL", "RUN", "NODE", "SERVICE"}) EXPECT_EQ(types.erase(live), 1U) << live;
