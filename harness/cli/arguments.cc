@@ -51,7 +51,10 @@ void add_cell_commands(CLI::App& app, Arguments& a) {
   CLI::App* const logs = app.add_subcommand("logs", "Print the logs of a node");
   logs->add_option("node", a.node, "The node, such as vault-0 (default: all nodes)")->type_name("NODE");
   logs->add_option("--in", a.cell, "The cell or run (default: the only running cell)")->type_name("RUN");
-  app.add_subcommand("reap", "Clean up after runs that were killed");
+  app.add_subcommand("reap", "Clean up after runs that were killed")
+      ->add_option("--on", a.attach.file,
+                   "Instead remove the test data that any run left in the platform of this attach file")
+      ->type_name("FILE");
 }
 
 void add_history_commands(CLI::App& app, Arguments& a) {
@@ -239,8 +242,9 @@ void add_chaos_commands(CLI::App& app, Arguments& a) {
   chaos->add_option("--like", a.chaos.base, "Use the stack, load and checks of parts/NAME or FAMILY/NAME")
       ->type_name("BASE");
   chaos
-      ->add_option("--on", a.chaos.on,
-                   "Where the nodes run: local, kind or a platform file; unsupported faults are skipped")
+      ->add_option(
+          "--on", a.chaos.on,
+          "Where the nodes run: local, kind, a platform file or an attach file; unsupported faults are skipped")
       ->type_name("SUBSTRATE")
       ->capture_default_str();
   chaos->add_option("--set", a.chaos.overrides, "Override one value of the stack, load or checks")
@@ -299,6 +303,41 @@ void add_doctor_command(CLI::App& app, Arguments& a) {
       ->type_name("SERVICE");
 }
 
+void add_attach_commands(CLI::App& app, Arguments& a) {
+  CLI::App* const attach =
+      app.add_subcommand("attach", "Set up and stop tests of a platform that already runs")->require_subcommand(1);
+  const auto verb = [&](const char* name, const char* about) {
+    CLI::App* const command = attach->add_subcommand(name, about);
+    command->add_option("file", a.attach.file, "The attach file")->type_name("FILE")->required();
+    return command;
+  };
+  CLI::App* const grants = verb("grants", "Print the rights that the platform's owner must apply");
+  grants
+      ->add_option("component", a.attach.component,
+                   "Print the script for this component instead of the Kubernetes objects")
+      ->type_name("TEXT");
+  grants->add_option("--user", a.attach.users, "A Kubernetes user who may run tests; may be repeated")
+      ->type_name("TEXT")
+      ->allow_extra_args(false);
+  grants->add_option("--group", a.attach.groups, "The same for a group (default: chamber-users)")
+      ->type_name("TEXT")
+      ->allow_extra_args(false);
+  CLI::App* const stop = verb("stop", "End all faults, and block runs");
+  CLI::Option* const lift = stop->add_flag("--lift", a.attach.lift, "Allow runs again, scheduled ones too");
+  stop->add_option("--reason", a.attach.reason, "What blocked runs will print")->type_name("TEXT")->excludes(lift);
+  CLI::App* const schedule = verb("schedule", "Print a CronJob for scheduled runs");
+  schedule->add_option("cron", a.attach.cron, "The schedule, such as '0 10 * * 1-4'")->type_name("TEXT")->required();
+  schedule->add_option("command", a.attach.command, "After --, what to run, such as: chaos --for 20m")->required();
+  schedule
+      ->add_option("--claim", a.attach.claim, "A PersistentVolumeClaim in chamber's namespace, for reports and results")
+      ->type_name("TEXT")
+      ->required();
+  schedule->add_option("--time-zone", a.attach.time_zone, "The time zone of the schedule")
+      ->type_name("TEXT")
+      ->capture_default_str();
+  schedule->add_option("--name", a.attach.name, "The name of the CronJob")->type_name("TEXT")->capture_default_str();
+}
+
 void add_init_command(CLI::App& app, Arguments& a) {
   CLI::App* const init = app.add_subcommand("init", "Create a .chamber project directory for your own scenarios");
   init->add_option("--ci", a.init.ci, "Also create a CI job: github or gitlab")->type_name("CI");
@@ -341,7 +380,7 @@ void add_commands(CLI::App& app, Arguments& a) {
       "Run against the scenario's deliberately broken system (fails_when); exit 0 if the expected checks fail");
   run->add_option("--seed", a.seed, "The random seed (default: the scenario's, or a new one)");
   run->add_option("--out", a.run.out, "The run directory; it must be new or empty")->type_name("FOLDER");
-  run->add_option("--on", a.run.on, "Where the nodes run: local, kind or a platform file")
+  run->add_option("--on", a.run.on, "Where the nodes run: local, kind, a platform file or an attach file")
       ->type_name("SUBSTRATE")
       ->capture_default_str();
   run->add_option("--in", a.run.in, "Use this running cell, and leave it running")->type_name("CELL");
@@ -349,9 +388,13 @@ void add_commands(CLI::App& app, Arguments& a) {
   run->add_option("--until", a.run.until,
                   "Check only the bring-up, up to this phase: bootstrap, vault-init, secrets, applications")
       ->type_name("PHASE");
+  run->add_flag("--plan-only", a.run.plan_only,
+                "With an attach file: list the pods and the faults without running anything")
+      ->excludes("--in");
   add_verbose(run, a);
   add_chaos_commands(app, a);
   add_change_command(app, a);
+  add_attach_commands(app, a);
   add_cell_commands(app, a);
   add_matrix_commands(app, a);
   add_results_commands(app, a);

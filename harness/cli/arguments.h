@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/cli/attach/attach_commands.h"
 #include "harness/cli/change/change_command.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/matrix/matrix_commands.h"
@@ -22,6 +23,7 @@ struct Arguments {
   RunOptions run;
   ChaosOptions chaos;
   ChangeOptions change;
+  AttachOptions attach;
   ReplayOptions replay;
   UpOptions up;
   MatrixOptions matrix;

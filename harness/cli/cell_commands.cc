@@ -15,6 +15,7 @@
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"
 #include "harness/cli/commands.h"
+#include "harness/session/attach/harness_job.h"
 #include "harness/session/cell_timeouts.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -201,7 +202,9 @@ int logs_command(const CommonOptions& options, const std::string& cell, const st
 }
 
 int reap_command(const CommonOptions& options) {
-  const auto reaped = reap(options.runs, kind::remove_outside());
+  const auto reaped = reap(options.runs, [](const OutsideThing& thing) {
+    return thing.what == kAttachedRun ? remove_attached_entry(thing) : kind::remove_outside()(thing);
+  });
   if (!reaped) return report_error(reaped.error());
   json list = json::array();
   for (const RunEntry& entry : *reaped) {

@@ -11,6 +11,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
+#include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/machine_limits.h"
@@ -127,6 +128,19 @@ void report_omitted(const std::map<std::string, std::string>& reason_of_kind) {
   }
 }
 
+// Faults are drawn for the platform's own nodes, and only those that it allows. Its disks are not ours.
+void limit_to_attached(const AttachedPlatform& platform, ChaosPlanRequest& request) {
+  std::vector<std::string> overrides;
+  for (const FoundComponent& found : platform.survey.components) {
+    if (!found.replaces_ours || request.base != ChaosPlanRequest().base) continue;
+    overrides.push_back(fmt::format("stack.{}={}", found.component, found.pods.size()));
+  }
+  request.overrides.insert(request.overrides.begin(), overrides.begin(), overrides.end());
+  request.allows = [&platform](const std::string& kind, const std::string& component) {
+    return why_fault_refused(platform, kind, component).empty();
+  };
+}
+
 Result<int> chaos(const ChaosOptions& options) {
   const Target target = CHAMBER_TRY(Target::parse(options.on));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
@@ -137,7 +151,11 @@ Result<int> chaos(const ChaosOptions& options) {
                            .on = target.substrate().name,
                            .overrides = options.overrides};
   if (!options.base.empty()) request.base = options.base;
-  const Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
+  Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
+  if (target.is_attached()) {
+    limit_to_attached(*CHAMBER_TRY(target.attached()), request);
+    shrink_for = Duration::zero();  // it would repeat the harm
+  }
   ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
   const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, target.machine()));
   report_omitted(omitted);

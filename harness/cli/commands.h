@@ -23,6 +23,7 @@ struct RunOptions {
   bool broken = false;        // the variant that must fail, see FailsWhen
   std::string until;          // a phase: the stack is brought up to its gate, and no scenario is run
   bool capture = false;       // every packet of the cell, as capture.pcapng in the run's folder
+  bool plan_only = false;
 };
 int run_command(const RunOptions& options);
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/foreseen_platform.h"
@@ -42,6 +43,7 @@ Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
       continue;
     }
     std::string why_not = language::why_not_on(target.substrate(), *plan, vocabulary);
+    if (target.is_attached()) why_not = CHAMBER_TRY(target.why_not_on_platform(*plan));
     if (why_not.empty()) why_not = why_not_on(platform, *plan);
     if (why_not.empty() && !tested_by(platform, *plan).empty()) all.tests_platform = true;
     all.by_reason[why_not].push_back(*plan->name);
@@ -117,14 +119,37 @@ Result<TeamPlatform> installed_platform(const Target& target, const CommonOption
   return platform;
 }
 
+// With what only the owner can change among its warnings.
+Result<TeamPlatform> attached_platform(const AttachedPlatform& attached) {
+  TeamPlatform platform = attached.team();
+  for (const json& policy : attached.survey.network_policies)
+    platform.remarks.push_back(
+        {"apply this unless a policy admits chamber's pod already: " + policy.dump(), "NetworkPolicy"});
+  const attach::Stops stops = CHAMBER_TRY(attached.cluster.home().stops());
+  if (!stops.all.empty()) platform.remarks.push_back({"runs are blocked: " + stops.all, attach::kStopSwitch});
+  if (!stops.scheduled.empty())
+    platform.remarks.push_back(
+        {"scheduled runs are blocked, or one is under way: " + stops.scheduled, attach::kStopSwitch});
+  for (const attach::TestData& item : CHAMBER_TRY(attached.cluster.home().recorded()))
+    platform.remarks.push_back(
+        {fmt::format("the run {} has test data in {}", item.run_id, item.service), attach::kDataRecord});
+  return platform;
+}
+
 // Fills in its results as far as it gets.
 Result<void> examine_platform(const CommonOptions& options, const DoctorOptions& doctor, TeamPlatform& platform,
                               Prospects& prospects) {
   const Target target = CHAMBER_TRY(Target::parse(doctor.on));
-  if (!target.platform()) return fail(ErrorKind::kInput, "doctor --on takes a platform file (NAME.yaml)");
-  platform = CHAMBER_TRY(doctor.no_cluster ? foresee(*target.platform(), servers::Surroundings::of_process())
-                                           : installed_platform(target, options));
-  CHAMBER_CHECK(require_component(platform));
+  if (target.is_attached() && !doctor.no_cluster) {
+    platform = CHAMBER_TRY(attached_platform(*CHAMBER_TRY(target.attached())));
+  } else {
+    if (!target.platform())
+      return fail(ErrorKind::kInput,
+                  "doctor --on takes a platform file (NAME.yaml), or an attach file without --no-cluster");
+    platform = CHAMBER_TRY(doctor.no_cluster ? foresee(*target.platform(), servers::Surroundings::of_process())
+                                             : installed_platform(target, options));
+    CHAMBER_CHECK(require_component(platform));
+  }
   if (!platform.components.empty()) prospects = CHAMBER_TRY(prospects_on(target, platform));
   if (prospects.tests_platform) return {};
   return fail(ErrorKind::kHarness, "no scenario tests a component of {}; {}", doctor.on,

@@ -2,16 +2,19 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <cstdio>
 #include <nlohmann/json.hpp>
 
 #include "harness/base/fd.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
+#include "harness/session/attach/attached_run.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
+#include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/name_remark.h"
@@ -67,6 +70,15 @@ Result<PlanRunEnd> run_in_cell(const PlanRun& asked, const std::string& in, Prog
   return conclude_run(run, folder.path(), cleaned, progress);
 }
 
+Result<int> print_harms(const PlanRun& run, Progress& progress) {
+  const Target target = CHAMBER_TRY(Target::parse(run.on));
+  if (!target.is_attached())
+    return fail(ErrorKind::kInput,
+                "--plan-only needs --on with an attach file; `chamber describe` prints any scenario");
+  std::fputs(CHAMBER_TRY(describe_attached_run(run, *CHAMBER_TRY(target.attached()), progress)).c_str(), stdout);
+  return 0;
+}
+
 }  // namespace
 
 int run_command(const RunOptions& options) {
@@ -84,6 +96,7 @@ int run_command(const RunOptions& options) {
                     .capture = options.capture,
                     .until = options.until,
                     .on = options.on};
+  if (options.plan_only) return finish(print_harms(run, progress));
   const auto end = options.in.empty() ? run_in_own_cell(run, progress) : run_in_cell(run, options.in, progress);
   if (end) keep_results(options.common, end->folder);
   return end ? end->code : report_error(end.error());

@@ -11,6 +11,7 @@
 #include "fixtures/platform/platform.h"
 #include "harness/base/random.h"
 #include "harness/base/whole_file.h"
+#include "harness/session/attach/attached_run.h"
 #include "harness/session/cells.h"
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"
@@ -148,6 +149,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   }
   const Target target =
       run.change != nullptr ? Target::of_revision(run.on, run.change->platform) : CHAMBER_TRY(Target::parse(run.on));
+  if (target.is_attached()) return run_attached(run, *CHAMBER_TRY(target.attached()), progress);
   CHAMBER_CHECK(target.require_possible(plan));
   const fs::path folder = run.out.empty() ? new_run_path(run.common.runs, *plan.name) : run.out;
   const std::string started = wall_time_utc();

@@ -1,6 +1,7 @@
 #include "harness/session/target.h"
 
 #include "fixtures/registry/registry.h"
+#include "harness/session/attach/attach_fit.h"
 #include "harness/session/drivers/driver.h"
 #include "harness/session/machine_limits.h"
 #include "harness/session/platform/foreseen_platform.h"
@@ -28,7 +29,9 @@ Result<Target> Target::parse(const std::string& on) {
                 kKind);
   }
   Target target(on, *limits);
-  if (names_platform(on)) target.platform_ = CHAMBER_TRY(kubernetes::read_platform(on, known_components()));
+  target.is_attached_ = names_platform(on) && attach::is_attach_file(on);
+  if (names_platform(on) && !target.is_attached_)
+    target.platform_ = CHAMBER_TRY(kubernetes::read_platform(on, known_components()));
   return target;
 }
 
@@ -42,7 +45,17 @@ Target Target::inside_platform() {
   return {kKind, *find_substrate(kAnyPlatformFile)};
 }
 
+Result<const AttachedPlatform*> Target::attached() const {
+  if (!attached_) {
+    AttachedCluster cluster =
+        CHAMBER_TRY(AttachedCluster::open(CHAMBER_TRY(attach::read_attach_file(on_, definitions()))));
+    attached_ = std::make_shared<AttachedPlatform>(CHAMBER_TRY(AttachedPlatform::examine(std::move(cluster))));
+  }
+  return attached_.get();
+}
+
 Capabilities Target::machine() const {
+  if (is_attached_) return [](const Requirement&) { return std::string(); };
   return machine_capabilities(*driver_);
 }
 
@@ -53,6 +66,7 @@ Result<void> Target::require_platform() const {
 }
 
 Result<void> Target::require_possible(const language::Plan& plan) const {
+  if (is_attached_) return require_allowed(*CHAMBER_TRY(attached()), plan, PlanTimes::kAsWritten);
   std::string why_not = language::why_not_on(*substrate_, plan, language::standard_vocabulary());
   if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, machine()));
   if (why_not.empty()) why_not = CHAMBER_TRY(why_not_on_platform(plan));
@@ -61,6 +75,7 @@ Result<void> Target::require_possible(const language::Plan& plan) const {
 }
 
 Result<std::string> Target::why_not_on_platform(const language::Plan& plan) const {
+  if (is_attached_) return why_not_attached(*CHAMBER_TRY(attached()), plan, PlanTimes::kAsWritten);
   if (!platform_) return std::string();
   CHAMBER_CHECK(require_platform());
   if (const auto stack = language::cell_stack(plan); stack && foreseen_->whole)
@@ -79,11 +94,16 @@ Stack Target::to_supply(const Stack& asked) const {
 }
 
 Result<void> Target::require_machine(const Stack& stack, const GivenServers& given) const {
+  if (is_attached_) return {};
   return driver_->preflight(to_supply(stack), given);
 }
 
 Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, const Stack& stack,
                                                       const GivenServers& given, const CellEvent& on_event) const {
+  if (is_attached_) {
+    return fail(ErrorKind::kInput,
+                "{} is an attach file, and this needs a cell; use it with run, chaos, matrix or doctor", on_);
+  }
   CHAMBER_CHECK(require_platform());
   CHAMBER_CHECK(require_machine(stack, given));
   return driver_->start(request, to_supply(stack), platform_, on_event);

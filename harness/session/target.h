@@ -1,4 +1,4 @@
-// The place that `--on` names: a substrate, perhaps with a team's platform in it.
+// The place that `--on` names: a substrate, perhaps with a team's platform in it, or a platform that already runs.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,8 @@
 
 namespace chamber {
 
-struct SubstrateDriver;  // harness/session/drivers/driver.h
+struct AttachedPlatform;  // harness/session/attach/attached_platform.h
+struct SubstrateDriver;   // harness/session/drivers/driver.h
 
 // One thread.
 class Target {
@@ -28,6 +29,10 @@ class Target {
 
   [[nodiscard]] const SubstrateLimits& substrate() const { return *substrate_; }
   [[nodiscard]] const std::optional<kubernetes::PlatformFile>& platform() const { return platform_; }
+  // `on` is an attach file. No cell can be started then.
+  [[nodiscard]] bool is_attached() const { return is_attached_; }
+  // It examines the cluster of that file, once.
+  [[nodiscard]] Result<const AttachedPlatform*> attached() const;
   // What this machine lacks for the substrate's faults, with the fix if there is one.
   [[nodiscard]] Capabilities machine() const;
 
@@ -55,6 +60,8 @@ class Target {
   const SubstrateDriver* driver_;
   std::optional<kubernetes::PlatformFile> platform_;
   mutable std::optional<TeamPlatform> foreseen_;
+  bool is_attached_ = false;
+  mutable std::shared_ptr<const AttachedPlatform> attached_;
 };
 
 }  // namespace chamber

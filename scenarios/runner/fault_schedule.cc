@@ -153,6 +153,10 @@ class Harmless final : public Fault {
 
 }  // namespace
 
+Random fault_random(const language::Plan& plan, std::size_t index) {
+  return Random(plan.seed.value).fork(fmt::format("fault {}", index));
+}
+
 FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin)
     : request_(request), recorder_(recorder), begin_(begin), hurt_(hurt_nodes(request)) {
   outcomes_.resize(request.plan.faults.size());
@@ -239,7 +243,7 @@ Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, con
 }
 
 Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry& entry, std::size_t index) {
-  Chosen chosen{.nodes = {}, .random = Random(request_.plan.seed.value).fork(fmt::format("fault {}", index))};
+  Chosen chosen{.nodes = {}, .random = fault_random(request_.plan, index)};
   if (entry.target) chosen.nodes = CHAMBER_TRY(resolve(**entry.target, chosen.random));
   return chosen;
 }

@@ -19,6 +19,9 @@
 
 namespace chamber {
 
+// What the fault with this index draws from, first of all its target.
+[[nodiscard]] Random fault_random(const language::Plan& plan, std::size_t index);
+
 class FaultSchedule {
  public:
   // Times count from `begin`. Stopping ends every fault at once; undoing is never skipped.

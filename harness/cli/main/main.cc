@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <optional>
 
+#include "fixtures/attach/manifests.h"
 #include "fixtures/fault_agent/agent.h"
 #include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kind/cluster/cluster_keeper.h"
@@ -17,6 +18,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/completion/complete.h"
 #include "harness/cli/manual.h"
+#include "harness/session/attach/attach_host.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
 
@@ -68,6 +70,7 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
     return options ? chamber::kind::run_cluster_keeper(*options) : chamber::report_error(options.error());
   }
   if (const auto code = chamber::matrix_shard_command(words)) return code;
+  if (words[0] == chamber::attach::kHostCommand) return chamber::run_attach_host(words);
   if (words[0] == chamber::kind::kPacketHolderCommand) return chamber::kind::run_packet_holder(words);
   if (words[0] == chamber::kind::kFaultHolderCommand) return chamber::kind::run_fault_holder();
   if (words[0] == chamber::fault_agent::kCommand) return chamber::fault_agent::run_agent(words);
@@ -117,7 +120,10 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "env") return env_command(a.common, a.cell);
   if (name == "exec") return exec_command(a.common, a.cell, a.node, a.words);
   if (name == "logs") return logs_command(a.common, a.cell, a.node);
-  if (name == "reap") return reap_command(a.common);
+  if (name == "reap")
+    return a.attach.file.empty() ? reap_command(a.common) : reap_attached_command(a.common, a.attach.file);
+  if (name == "attach")
+    return attach_command(a.attach, app.get_subcommand("attach")->get_subcommands().front()->get_name());
   if (name == "matrix") return dispatch_matrix(*app.get_subcommand("matrix"), a);
   if (name == "results") {
     a.results.common = a.common;

@@ -230,6 +230,7 @@ Result<int> run(const MatrixOptions& options) {
                              .cannot = {}};
   running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
   if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  if (attaches_to_platform(made)) running.jobs = 1;
   if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
   Targets targets;
   if (options.runner.empty()) {

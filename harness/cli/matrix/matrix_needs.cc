@@ -1,5 +1,8 @@
 #include "harness/cli/matrix/matrix_needs.h"
 
+#include <algorithm>
+
+#include "fixtures/attach/attach_file.h"
 #include "fixtures/servers/catalogue.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/cell_stack.h"
@@ -68,6 +71,15 @@ Result<std::string> why_not_on_platform(const std::string& file, const language:
     targets.emplace(file, CHAMBER_TRY(Target::parse(file)));
   }
   return targets.at(file).why_not_on_platform(plan);
+}
+
+bool attaches_to_platform(const matrix::Plan& plan) {
+  std::set<std::string> places;
+  for (const matrix::Case& test : plan.cases) {
+    const auto on = std::ranges::find(test.arguments, "--on");
+    if (on != test.arguments.end() && on + 1 != test.arguments.end()) places.insert(on[1]);
+  }
+  return std::ranges::any_of(places, [](const std::string& on) { return attach::is_attach_file(on); });
 }
 
 Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const language::Catalogue& catalogue) {

@@ -27,4 +27,7 @@ using Targets = std::map<std::string, Target>;
 [[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,
                                                           const language::Catalogue& catalogue);
 
+// Whether a case runs on an attach file. Such a platform takes one run at a time.
+[[nodiscard]] bool attaches_to_platform(const matrix::Plan& plan);
+
 }  // namespace chamber

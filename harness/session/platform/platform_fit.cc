@@ -178,6 +178,9 @@ std::string why_not_built_in(const TeamPlatform& platform, const language::Plan&
     reasons.push_back(fmt::format("the built-in {} ({})", component, cause));
     allowed.push_back(component);
   }
+  if (platform.is_attached)
+    return fmt::format("{} needs {}, which chamber did not find or cannot attach to", needed.begin()->second,
+                       needed.begin()->first);
   return fmt::format(
       "the verdict would be about {}, not about the platform; `chamber doctor --on` shows what was detected. To test "
       "built-in components too, write `test_built_in: [{}]` in the platform file",
@@ -254,7 +257,10 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
   const auto stack = language::cell_stack(plan);
   if (!stack) return tested;  // who opens the cell says what is wrong
   for (const FoundComponent& component : platform.components) {
-    if (takes_place(definitions(), component, *stack)) tested.push_back(&component);
+    // A connected component needs no other, so the stack's `needs` do not bring one in.
+    const bool is_used = has_load_on(plan, component.component) || !fault_of(plan, component.component).empty();
+    if (platform.is_attached ? component.replaces_ours && is_used : takes_place(definitions(), component, *stack))
+      tested.push_back(&component);
   }
   return tested;
 }
@@ -272,6 +278,12 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
   Scope scope = scope_of(platform, plan);
   plan = std::move(scope.plan);
   for (const auto& [component, first] : scope.omitted) {
+    if (platform.is_attached) {
+      notes.push_back({fmt::format("chamber does not attach to {}, so its loads and checks are omitted, such as {}",
+                                   component, first),
+                       platform.file});
+      continue;
+    }
     notes.push_back({fmt::format("{0} is built in, so its loads and checks are omitted, such "
                                  "as {1}; `test_built_in: [{0}]` keeps them",
                                  component, first),

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/cell/stack.h"
 #include "harness/session/platform/team_platform.h"
 #include "scenarios/language/plan.h"
 

@@ -28,13 +28,13 @@ const document::Shape<TeamPlatform>& team_shape() {
 }  // namespace
 
 Result<void> remember(const TeamPlatform& platform, const fs::path& cell) {
-  return write_whole(cell / kPlatformFile, document::write_json(team_shape(), platform).dump(2));
+  return write_whole(cell / kPlatformRecord, document::write_json(team_shape(), platform).dump(2));
 }
 
 Result<std::optional<TeamPlatform>> platform_in(const fs::path& cell) {
   std::error_code error;
-  if (!fs::exists(cell / kPlatformFile, error)) return std::nullopt;
-  const std::string text = CHAMBER_TRY(document::read_text(cell / kPlatformFile));
+  if (!fs::exists(cell / kPlatformRecord, error)) return std::nullopt;
+  const std::string text = CHAMBER_TRY(document::read_text(cell / kPlatformRecord));
   return CHAMBER_TRY(document::read_json(team_shape(), json::parse(text, nullptr, false)));
 }
 

@@ -20,10 +20,11 @@ struct TeamPlatform {
   std::vector<std::string> built_in = {};  // `test_built_in` of the platform file
   bool whole = true;                       // false: only foreseen, and more components or nodes may come
   std::vector<Clue> changes = {};          // how the test cluster differs from what the team deploys
+  bool is_attached = false;                // it already runs in a cluster of the team, where nothing is built in
 };
 
 // In the folder of a cell with one, for who runs something in it later.
-inline constexpr const char* kPlatformFile = "platform.json";
+inline constexpr const char* kPlatformRecord = "platform.json";
 [[nodiscard]] Result<void> remember(const TeamPlatform& platform, const std::filesystem::path& cell);
 // Nothing when every component of the cell is ours.
 [[nodiscard]] Result<std::optional<TeamPlatform>> platform_in(const std::filesystem::path& cell);

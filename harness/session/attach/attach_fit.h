@@ -1,0 +1,28 @@
+// What may be done to a platform that chamber attaches to. Whatever is not listed is refused. Pure.
+#pragma once
+
+#include <string>
+
+#include "harness/session/attach/attached_platform.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber {
+
+// The component that a fault or action hits.
+[[nodiscard]] std::string component_hit_by(const language::FaultEntry& fault);
+// Whether the fault ends the pod, and a successor takes its place.
+[[nodiscard]] bool replaces_pod(const std::string& kind);
+// Whether the fault ends the server's container or pod, or may through a liveness probe.
+[[nodiscard]] bool may_restart(const std::string& kind, const FoundComponent& found);
+
+// Empty when this kind of fault or action may hit the component.
+[[nodiscard]] std::string why_fault_refused(const AttachedPlatform& platform, const std::string& kind,
+                                            const std::string& component);
+
+enum class PlanTimes { kAsWritten, kAdapted };  // to a platform that fails over more slowly
+// Empty when the plan may run there.
+[[nodiscard]] std::string why_not_attached(const AttachedPlatform& platform, language::Plan plan, PlanTimes times);
+// kHarness, "not run: …", unless the plan may run there.
+Result<void> require_allowed(const AttachedPlatform& platform, const language::Plan& plan, PlanTimes times);
+
+}  // namespace chamber

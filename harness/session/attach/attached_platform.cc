@@ -1,0 +1,33 @@
+#include "harness/session/attach/attached_platform.h"
+
+#include <algorithm>
+
+#include "fixtures/attach/consent.h"
+#include "fixtures/registry/registry.h"
+
+namespace chamber {
+
+Result<AttachedCluster> AttachedCluster::open(attach::AttachFile file) {
+  AttachedCluster cluster{std::move(file), nullptr, std::nullopt};
+  if (!attach::is_in_cluster()) cluster.kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(cluster.file.context));
+  cluster.api = cluster.kubectl ? attach::api_through(*cluster.kubectl) : CHAMBER_TRY(attach::api_of_this_pod());
+  CHAMBER_CHECK(attach::require_home(cluster.api, cluster.file));
+  return cluster;
+}
+
+Result<AttachedPlatform> AttachedPlatform::examine(AttachedCluster cluster) {
+  attach::Survey found = CHAMBER_TRY(attach::survey(cluster.api, cluster.file, definitions()));
+  return AttachedPlatform{std::move(cluster), std::move(found)};
+}
+
+TeamPlatform AttachedPlatform::team() const {
+  return {.file = cluster.file.name, .components = survey.components, .remarks = survey.remarks, .is_attached = true};
+}
+
+const FoundComponent* AttachedPlatform::find(const std::string& component) const {
+  const auto found = std::ranges::find_if(
+      survey.components, [&](const FoundComponent& one) { return one.component == component && one.replaces_ours; });
+  return found == survey.components.end() ? nullptr : &*found;
+}
+
+}  // namespace chamber

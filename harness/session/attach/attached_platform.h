@@ -1,0 +1,33 @@
+// The cluster of an attach file, and the platform that runs in it.
+#pragma once
+
+#include <optional>
+
+#include "fixtures/attach/home.h"
+#include "fixtures/attach/survey.h"
+#include "harness/session/platform/team_platform.h"
+
+namespace chamber {
+
+struct AttachedCluster {
+  attach::AttachFile file;
+  attach::Api api;
+  std::optional<kubernetes::Kubectl> kubectl;  // none: this process is a pod of the cluster
+
+  // It verifies the uid of chamber's namespace.
+  [[nodiscard]] static Result<AttachedCluster> open(attach::AttachFile file);
+  [[nodiscard]] attach::HomeObjects home() const { return {api, file.home.name_space}; }
+};
+
+struct AttachedPlatform {
+  AttachedCluster cluster;
+  attach::Survey survey;
+
+  // kInput when a namespace does not consent.
+  [[nodiscard]] static Result<AttachedPlatform> examine(AttachedCluster cluster);
+  [[nodiscard]] TeamPlatform team() const;
+  // The deployment that runs test. Null when there is none.
+  [[nodiscard]] const FoundComponent* find(const std::string& component) const;
+};
+
+}  // namespace chamber

@@ -1,0 +1,70 @@
+// Limits faults to one node of each component, and notices when any other node fails.
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+
+#include "fixtures/attach/substrate/attached_substrate.h"
+#include "harness/base/eventually.h"
+#include "harness/session/attach/attached_platform.h"
+#include "harness/session/attach/stop_conditions.h"
+#include "scenarios/runner/runner.h"
+
+namespace chamber {
+
+// Everything that it is given must outlive it.
+class BlastRadius final : public SafetyGuard {
+ public:
+  BlastRadius(const AttachedPlatform& attached, Platform& platform, attach::AttachedSubstrate& substrate,
+              const StopConditions& conditions, std::stop_token stop)
+      : attached_(attached),
+        platform_(platform),
+        substrate_(substrate),
+        conditions_(conditions),
+        stop_(std::move(stop)) {}
+
+  // Before the load. It refuses what can be refused now, and starts the fault containers in the pods that the faults
+  // would hit now, so that most faults are on time.
+  Result<void> prepare(const language::Plan& plan);
+
+  // It waits until no other node of the component has a fault, all others are healthy, and the PodDisruptionBudget has
+  // room.
+  Result<void> admit(const language::FaultEntry& fault, const std::vector<std::string>& nodes, Instant latest) override;
+  void release(const language::FaultEntry& fault) override;
+  [[nodiscard]] std::string why_stopped() const override { return conditions_.why_stopped(); }
+
+  // The stop condition: the pod of a node that no fault hits is replaced, restarts, or is not ready for 10 s.
+  Result<void> check_other_nodes();
+
+ private:
+  struct Affected {
+    std::string node;
+    int faults = 0;
+  };
+  struct Seen {
+    std::uint64_t changes = 0;  // how often a fault on it began or ended
+    std::string uid = {};       // empty: not looked at since
+    int restarts = 0;
+    Instant last_ready = now();
+  };
+  Result<std::string> only_target(const language::FaultEntry& fault, std::vector<std::string> nodes);
+  // Whether it is the first fault on the node.
+  Result<bool> reserve(const std::string& component, const std::string& node);
+  Result<void> check_peers(const std::string& component, const std::string& node);
+  Result<void> arm(const language::FaultEntry& fault, const std::string& node, const Wait& wait, bool is_first);
+  Result<void> check_node(const std::string& node);
+  [[nodiscard]] bool is_affected(const std::string& node) const;
+
+  const AttachedPlatform& attached_;
+  Platform& platform_;
+  attach::AttachedSubstrate& substrate_;
+  const StopConditions& conditions_;
+  const std::stop_token stop_;
+  std::mutex mutex_;
+  std::map<std::string, Affected> affected_;  // by component
+  std::map<std::string, Seen> seen_;          // by node
+};
+
+}  // namespace chamber
