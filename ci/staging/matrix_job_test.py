@@ -10,9 +10,7 @@ import json
 import os
 import re
 import signal
-import subprocess
 import tempfile
-import threading
 import unittest
 from pathlib import Path
 from typing import Any
@@ -20,6 +18,7 @@ from typing import Any
 from . import image
 from .cluster import Cluster
 from .commands import eventually, require, run
+from .running import Command
 
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "harness/docs/run-a-matrix-on-a-cluster.md"
@@ -57,45 +56,6 @@ checks: [{passes: own.script}]
     "services/own.yaml": "about: A test.\ntests: {script: {run: [.chamber/services/script.sh]}}\n",
     "services/script.sh": "#!/bin/sh\ntest -r .chamber/matrix/ours.yaml\n",
 }
-
-
-class Command:
-    """A running chamber, whose output is read as it comes."""
-
-    def __init__(self, words: list[str], directory: Path, environment: dict[str, str]) -> None:
-        self.process = subprocess.Popen(words, cwd=directory, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                        text=True)
-        self.output = ""
-        self.changed = threading.Condition()
-        self.ended = False
-        threading.Thread(target=self._read, daemon=True).start()
-
-    def _read(self) -> None:
-        for line in self.process.stdout or ():
-            print(line, end="", flush=True)
-            with self.changed:
-                self.output += line
-                self.changed.notify_all()
-        with self.changed:
-            self.ended = True
-            self.changed.notify_all()
-
-    def await_output(self, pattern: str) -> re.Match[str]:
-        with self.changed:
-            self.changed.wait_for(lambda: self.ended or re.search(pattern, self.output, re.DOTALL), timeout=300)
-        found = re.search(pattern, self.output, re.DOTALL)
-        assert found, f"chamber never printed {pattern!r}"
-        return found
-
-    def wait(self) -> int:
-        with self.changed:
-            assert self.changed.wait_for(lambda: self.ended, timeout=600), "chamber did not end"
-        return self.process.wait()
-
-    def close(self) -> None:
-        self.process.kill()
-        self.wait()
-        self.process.__exit__(None, None, None)
 
 
 def statuses(result: dict[str, Any]) -> list[tuple[str, str]]:

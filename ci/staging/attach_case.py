@@ -1,0 +1,138 @@
+"""The base of the tests that attach to the owner's platform. chamber gets only what `chamber attach grants` prints.
+
+CHAMBER_BUILD names the build directory (default: build/release). STAGING_CLUSTER names the state directory of a cluster
+to reuse.
+"""
+
+import atexit
+import datetime
+import json
+import os
+import tempfile
+import time
+import unittest
+from contextlib import ExitStack
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from . import image
+from .cluster import Cluster
+from .commands import eventually, require, run
+from .owner import HOME, Owner, differences
+from .running import Command
+
+ROOT = Path(__file__).resolve().parents[2]
+NAMESPACES = {"vault": "vault", "postgres": "database", "objectstore": "storage"}
+FAULTS_END_WITHIN_S = 15
+
+
+class Staging:
+    """The cluster with the platform, the grants and the consent. All tests of a process share it."""
+
+    def __init__(self, resources: ExitStack) -> None:
+        kept = os.environ.get("STAGING_CLUSTER")
+        self.cluster = Cluster(Path(kept)) if kept else resources.enter_context(Cluster.create())
+        self.directory = Path(resources.enter_context(tempfile.TemporaryDirectory()))
+        run("cmake", "--install", os.environ.get("CHAMBER_BUILD", ROOT / "build/release"), "--prefix", self.directory / "prefix")
+        self.chamber = str(self.directory / "prefix/bin/chamber")
+        self.owner = Owner(self.cluster)
+        self.owner.install()
+        labels = {"pod-security.kubernetes.io/enforce": "restricted"}
+        self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": HOME, "labels": labels}}))
+        self.uid: str = self.cluster.get("namespace", HOME)["metadata"]["uid"]
+        self.settings = {
+            "context": "staging",
+            "home": {"namespace": HOME, "uid": self.uid},
+            "namespaces": list(NAMESPACES.values()),
+            "image": image.load(self.cluster, self.directory / "prefix"),
+            "faults": "pod",
+            "limits": {"rate": "400/s"},
+        }
+        file = self.directory / "staging.yaml"
+        file.write_text(json.dumps({"attach": self.settings}))
+        self.grants = run(self.chamber, "attach", "grants", file)
+        self.cluster.apply(self.grants)
+        context = self.cluster.kubectl("config", "current-context").strip()
+        file.write_text(json.dumps({"attach": self.settings | {"context": context}}))
+        for component, namespace in NAMESPACES.items():
+            self.owner.shell(run(self.chamber, "attach", "grants", file, component))
+            self.consent(namespace)
+
+    def consent(self, namespace: str, level: str = "pod", days: int = 7, uid: str = "") -> None:
+        last_day = datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(days=days)
+        text = f"chamber/consent={uid or self.uid} {level} until {last_day}"
+        self.cluster.kubectl("annotate", "--overwrite", "namespace", namespace, text)
+
+
+@cache
+def shared_staging() -> Staging:
+    resources = ExitStack()
+    atexit.register(resources.close)
+    return Staging(resources)
+
+
+class AttachCase(unittest.TestCase):
+    """After each test the owner's platform must be as before, and the API server must have refused no call."""
+
+    def setUp(self) -> None:
+        self.staging = shared_staging()
+        self.cluster, self.owner = self.staging.cluster, self.staging.owner
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.write_attach_file()
+        self.owner.await_healthy()
+        self.calls_before = len(self.cluster.audit_log())
+        self.addCleanup(self.assert_untouched, self.owner.snapshot())
+
+    def assert_untouched(self, before: dict[str, Any]) -> None:
+        self.owner.await_healthy()
+        self.assertEqual(differences(before, self.owner.snapshot()), [])
+        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.code in (401, 403)], [])
+        self.assert_clean()
+
+    def assert_clean(self) -> None:
+        self.assertEqual(self.owner.test_data(), [])
+        self.assertEqual(self.cluster.get("configmap", "chamber-data", "--namespace", HOME).get("data", {}), {})
+        # A fault container exits 30 s after its last order.
+        eventually("the containers to end", lambda: require(not (left := self.owner.leftovers()), str(left)), 75)
+
+    def write_attach_file(self, **changes: object) -> None:
+        (self.directory / "staging.yaml").write_text(json.dumps({"attach": self.staging.settings | changes}))
+
+    def write_scenario(self, fault: str = "", seconds: int = 60, component: str = "vault", check: str = "") -> str:
+        """A light load with at most one fault, which starts after a second."""
+        workload = {"vault": "vault.register", "postgres": "postgres.append", "objectstore": "objectstore.put_get"}[component]
+        (self.directory / "ours.yaml").write_text(f"""\
+name: ours
+about: A test.
+stack: {{{component}: {4 if component == "objectstore" else 3}}}
+load: [{{workload: {workload}, rate: 20/s, timeout: 2s}}]
+faults: [{f"{{at: 1s, {fault}}}" if fault else ""}]
+duration: {seconds}s
+settle: 1s
+checks: [{{no_lost_acks: {workload}}}, {check}]
+""")
+        return "ours.yaml"
+
+    def start(self, *words: str) -> Command:
+        print(f"\n$ chamber {' '.join(words)}", flush=True)
+        environment = self.cluster.tester_environment() | {"CHAMBER_RUNS": str(self.directory / "runs")}
+        command = Command([self.staging.chamber, *words], self.directory, environment)
+        self.addCleanup(command.close)
+        return command
+
+    def start_run(self, scenario: str, *words: str) -> Command:
+        return self.start("run", scenario, "--on", "staging.yaml", *words)
+
+    def expect(self, command: Command, code: int, pattern: str = "") -> None:
+        self.assertEqual(command.wait(), code, command.output)
+        self.assertRegex(command.output, pattern or ".")
+
+    def harness_pod(self) -> dict[str, Any]:
+        pods: list[dict[str, Any]] = self.cluster.get("pods", "--namespace", HOME, "--field-selector=status.phase=Running")["items"]
+        return pods[0]
+
+    def seconds_until_faults_end(self, since: float) -> float:
+        """Measured from outside, at the end of the first probe that finds no fault."""
+        eventually("the faults to end", lambda: require(not (found := self.owner.faults()), str(found)), 40, every=0.1)
+        return time.monotonic() - since

@@ -1,0 +1,138 @@
+"""The refusals and stop conditions that need a cluster: python3 -m ci.staging.attach_safety_test [CLASS[.TEST]…]
+
+harness/session/attach/attach_fit_test.cc has the refusals that follow from the plan and the manifests alone.
+"""
+
+import json
+import time
+import unittest
+from collections.abc import Callable
+
+from .attach_case import FAULTS_END_WITHIN_S, AttachCase
+from .commands import StagingError, eventually, require
+from .owner import HOME
+from .pods import list_pods
+
+PARTITION = "do: partition, target: vault.standby.one, for: 50s"
+
+
+class Refusals(AttachCase):
+    def refused(self, code: int, pattern: str, scenario: str = "vault-leader-isolated") -> None:
+        command = self.start_run(scenario)
+        self.expect(command, code, pattern)
+        self.assertNotRegex(command.output, r"load +\S+ for ")
+
+    def test_another_cluster_or_no_consent(self) -> None:
+        self.addCleanup(self.staging.consent, "vault")
+        self.write_attach_file(context="production")
+        self.refused(2, "production")
+        self.write_attach_file(home={"namespace": HOME, "uid": "0000"})
+        self.refused(2, "may be another cluster")
+        self.write_attach_file(home={"namespace": HOME})
+        self.expect(self.start("doctor", "--on", "staging.yaml"), 2, self.staging.uid)
+        self.write_attach_file()
+        self.cluster.kubectl("annotate", "namespace", "vault", "chamber/consent-")
+        self.refused(2, "vault does not consent: it has no annotation")
+        self.staging.consent("vault", days=-1)
+        self.refused(2, "expired")
+        self.staging.consent("vault", uid="0000")
+        self.refused(2, "copy from another cluster")
+        self.staging.consent("vault", level="api")
+        self.refused(3, "consents to api")
+        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.verb not in ("get", "list")], [])
+
+    def test_doctor_and_plan_only_change_nothing(self) -> None:
+        self.expect(self.start("doctor", "--on", "staging.yaml"), 0, "can be run: .*vault-leader-isolated")
+        self.expect(self.start_run("vault-leader-killed", "--plan-only"), 0, r"vault-0 is vault/vault-0(.|\n)*kill vault.leader")
+        self.expect(self.start("up", "--on", "staging.yaml"), 2, "is an attach file")
+        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.verb not in ("get", "list")], [])
+
+    def test_pod_security_forbids_fault_containers(self) -> None:
+        self.addCleanup(self.cluster.kubectl, "label", "namespace", "vault", "pod-security.kubernetes.io/enforce-")
+        self.cluster.kubectl("label", "namespace", "vault", "pod-security.kubernetes.io/enforce=baseline")
+        self.refused(3, "Pod Security Standard `baseline`")
+
+    def test_the_admission_policy_admits_no_other_container(self) -> None:
+        container = {"name": "other", "image": self.staging.settings["image"], "command": ["sh"]}
+        with self.assertRaisesRegex(StagingError, "chamber-fault-containers"):
+            self.cluster.kubectl(f"--as=system:serviceaccount:{HOME}:chamber", "patch", "pod", "vault-0", "--namespace=vault",
+                                 "--subresource=ephemeralcontainers", "--dry-run=server",
+                                 "--patch", json.dumps({"spec": {"ephemeralContainers": [container]}}))
+
+    def test_a_disruption_budget_without_room(self) -> None:
+        (budget,) = self.cluster.get("poddisruptionbudgets", "--namespace=vault")["items"]
+        patch = ("patch", "poddisruptionbudget", budget["metadata"]["name"], "--namespace=vault", "--type=merge", "--patch")
+        self.addCleanup(self.cluster.kubectl, *patch, json.dumps({"spec": budget["spec"]}))
+        self.cluster.kubectl(*patch, '{"spec": {"maxUnavailable": 0}}')
+        self.refused(3, "not run: .*PodDisruptionBudget allows no disruption")
+
+    def test_a_stop_condition_that_is_met_already(self) -> None:
+        self.write_attach_file(stop_when=[{"http": self.owner.bystander.health_url + "-nothing"}])
+        self.refused(3, "not run: .*status 404")
+
+
+class Stops(AttachCase):
+    def stopped_by(self, cause: Callable[[], object], pattern: str, then: Callable[[], object] = lambda: None) -> None:
+        command = self.start_run(self.write_scenario(PARTITION))
+        command.await_output("not within")
+        self.assertNotEqual(self.owner.faults(), [])
+        since = time.monotonic()
+        cause()
+        command.await_output("stopped: ")
+        self.assertLess(self.seconds_until_faults_end(since), FAULTS_END_WITHIN_S)
+        then()
+        self.expect(command, 4, "stopped: .*" + pattern)
+
+    def test_attach_stop_ends_the_run_and_blocks_the_next(self) -> None:
+        def stop() -> None:
+            self.start("attach", "stop", "staging.yaml", "--reason", "an incident")
+
+        self.addCleanup(lambda: self.start("attach", "stop", "staging.yaml", "--lift").wait())
+        self.stopped_by(stop, "an incident")
+        self.expect(self.start_run("vault-step-down"), 3, "not run: .*an incident")
+
+    def test_consent_is_withdrawn(self) -> None:
+        self.addCleanup(self.staging.consent, "database")
+        self.stopped_by(lambda: self.cluster.kubectl("annotate", "namespace", "database", "chamber/consent-"), "does not consent")
+
+    def test_an_alert_fires(self) -> None:
+        self.addCleanup(self.owner.bystander.set_alert, False)
+        self.write_attach_file(stop_when=[{"prometheus": self.owner.bystander.prometheus_url, "query": 'ALERTS{severity="page"}'}])
+        self.stopped_by(lambda: self.owner.bystander.set_alert(True), "has a result")
+
+    def test_a_health_check_fails(self) -> None:
+        self.addCleanup(self.owner.bystander.set_healthy, True)
+        self.write_attach_file(stop_when=[{"http": self.owner.bystander.health_url, "failing_for": "3s"}])
+        self.stopped_by(lambda: self.owner.bystander.set_healthy(False), "status 404")
+
+    def test_the_api_server_is_lost(self) -> None:
+        rule: list[str] = []
+
+        def cut() -> None:
+            rule.extend(["INPUT", "-s", self.harness_pod()["status"]["podIP"], "-p", "tcp", "--dport", "6443", "-j", "DROP"])
+            self.cluster.on_node("iptables", "-w", "-I", *rule)
+
+        self.stopped_by(cut, "API server does not answer", lambda: self.cluster.on_node("iptables", "-w", "-D", *rule))
+
+    def test_the_lease_is_taken(self) -> None:
+        patch = ("patch", "lease", "chamber", "--namespace", HOME, "--type=merge", "--patch")
+        self.addCleanup(self.cluster.kubectl, *patch, '{"spec": {"holderIdentity": null}}')
+        self.stopped_by(lambda: self.cluster.kubectl(*patch, '{"spec": {"holderIdentity": "other"}}'), "no longer has the Lease")
+
+    def test_an_untargeted_node_fails_and_a_second_run_is_refused(self) -> None:
+        first = self.start_run(self.write_scenario())
+        first.await_output("load ")
+        self.expect(self.start_run("vault-step-down"), 3, "not run: .*only one may at a time")
+        standby = next(pod for pod in list_pods(self.cluster, "vault") if pod.labels.get("vault-active") != "true")
+        self.cluster.kubectl("delete", "pod", standby.name, "--namespace=vault", "--wait=false")
+        self.expect(first, 4, "was deleted, and no fault of this run hit it")
+        eventually("its successor", lambda: require(standby.uid not in [pod.uid for pod in list_pods(self.cluster, "vault")], "it ends"))
+
+    def test_a_workload_is_down_for_twice_its_budget(self) -> None:
+        scenario = self.write_scenario("do: pause, target: vault.leader, for: 50s", check="{outage: vault.register, at_most: 200ms}")
+        self.expect(self.start_run(scenario), 1, "stopped: .*more than twice its budget")
+        self.assertEqual(self.owner.faults(), [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

@@ -1,0 +1,111 @@
+"""Runs on a platform that chamber attaches to: python3 -m ci.staging.attach_test [CLASS[.TEST]…]"""
+
+import json
+import unittest
+
+from .attach_case import AttachCase
+from .commands import eventually, require, run
+from .owner import HOME
+
+SHIPPED = (
+    "vault-step-down", "vault-leader-isolated", "vault-leader-isolated-inbound", "vault-leader-isolated-outbound",
+    "vault-leader-paused", "lossy-link", "slow-raft-link", "vault-leader-killed", "postgres-switchover",
+    "postgres-primary-host-lost", "objectstore-node-lost",
+)
+LOAD_ON_ALL = """\
+name: all
+about: A test.
+stack: {vault: 3, postgres: 3, objectstore: 4}
+load:
+  - {workload: vault.register, rate: 20/s}
+  - {workload: postgres.append, rate: 20/s}
+  - {workload: objectstore.put_get, rate: 10/s}
+duration: 6s
+checks: [{no_lost_acks: vault.register}, {no_lost_acks: postgres.append}, {no_lost_acks: objectstore.put_get}]
+"""
+
+
+class Landing(AttachCase):
+    def test_a_load_on_every_component_leaves_nothing(self) -> None:
+        (self.directory / "all.yaml").write_text(LOAD_ON_ALL)
+        self.write_attach_file(faults="none")
+        command = self.start_run("all.yaml")
+        self.expect(command, 0)
+        for service in ("vault-active.vault", "orders.database", "files.storage"):
+            self.assertRegex(command.output, rf"removed [1-9]\d* items of the run r\w+ from {service}")
+
+    def test_a_partition_is_proven_and_removed(self) -> None:
+        self.expect(self.start_run(self.write_scenario("do: partition, target: vault.standby.one, for: 4s", 10)), 0, "not within")
+        self.assertEqual(self.owner.faults(), [])
+
+
+class Scenarios(AttachCase):
+    def test_shipped_scenarios_pass_unchanged(self) -> None:
+        for name in SHIPPED:
+            with self.subTest(name):
+                self.owner.await_healthy()
+                self.expect(self.start_run(name), 0)
+
+    def test_asynchronous_replication_fails(self) -> None:
+        def set_synchronous(mode: bool) -> None:
+            self.owner.postgres.patroni(self.owner.postgres.pods()[0], "PATCH", "/config", {"synchronous_mode": mode})
+
+        def require_no_synchronous_standby() -> None:
+            names = self.owner.shell("psql -qAt -c 'SHOW synchronous_standby_names'").strip()
+            require(not names, names)
+
+        self.addCleanup(set_synchronous, True)
+        set_synchronous(False)
+        eventually("Patroni to apply it", require_no_synchronous_standby)
+        self.expect(self.start_run("postgres-primary-host-lost"), 1, r"(?i)fail.*no_lost_acks")
+
+    def test_pods_are_evicted_and_deleted_without_fault_containers(self) -> None:
+        self.write_attach_file(faults="api")
+        for fault in ("evict_pod", "delete_pod"):
+            self.expect(self.start_run(self.write_scenario(f"do: {fault}, target: vault.standby.one", 8)), 0, "replaced by")
+
+
+class Schedule(AttachCase):
+    def start_job(self, name: str) -> str:
+        """Starts a Job of the CronJob and returns its log."""
+        self.cluster.kubectl("create", "job", name, "--from=cronjob/chamber-scheduled", "--namespace", HOME)
+        self.addCleanup(self.cluster.kubectl, "delete", "job", name, "--namespace", HOME, "--cascade=foreground")
+
+        def require_end() -> None:
+            status = self.cluster.get("job", name, "--namespace", HOME)["status"]
+            require(status.get("succeeded") or status.get("failed"), "it runs")
+
+        eventually("the scheduled run", require_end, 400)
+        log = self.cluster.kubectl("logs", f"job/{name}", "--namespace", HOME)
+        print(log, flush=True)
+        return log
+
+    def schedule(self, *command: str) -> None:
+        manifests = run(self.staging.chamber, "attach", "schedule", self.directory / "staging.yaml", "0 10 29 2 *",
+                        "--claim", "results", "--", *command)
+        self.cluster.apply(manifests)
+
+    def test_chaos_runs_and_a_failed_run_blocks_the_next(self) -> None:
+        self.cluster.on_node("install", "-d", "-m", "777", "/var/chamber-results")
+        storage = {"accessModes": ["ReadWriteOnce"], "storageClassName": "results"}
+        volume = storage | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/var/chamber-results"}}
+        claim = storage | {"resources": {"requests": {"storage": "1Gi"}}}
+        self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "List", "items": [
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "results"}, "spec": volume},
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "results", "namespace": HOME}, "spec": claim}]}))
+        self.addCleanup(self.cluster.kubectl, "delete", "cronjob,configmap", "chamber-scheduled", "--namespace", HOME)
+        self.addCleanup(lambda: self.start("attach", "stop", "staging.yaml", "--lift").wait())
+        self.write_attach_file(namespaces=["vault"])
+        self.schedule("run", "vault-step-down", "--set", "stack.vault.broken=drops_acknowledged_writes", "--set", "duration=10s")
+        self.assertRegex(self.start_job("fails"), r"(?i)fail.*linearizable")
+        self.schedule("chaos", "--for", "1m", "--profile", "calm", "--seed", "1")
+        self.assertIn("not run: the scheduled run vault-step-down-", self.start_job("blocked"))
+        self.expect(self.start("attach", "stop", "staging.yaml", "--lift"), 0)
+        self.assertIn("report: /results/runs/chaos-calm-", self.start_job("chaos"))
+        self.assertEqual(self.cluster.get("job", "chaos", "--namespace", HOME)["status"].get("succeeded"), 1)
+        self.assertEqual(self.cluster.get("configmap", "chamber-stop", "--namespace", HOME)["data"]["scheduled"], "")
+        self.assertIn("report.html", self.cluster.on_node("find", "/var/chamber-results/runs"))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
