@@ -129,8 +129,7 @@ checks: [{{no_lost_acks: {workload}}}, {check}]
         self.assertRegex(command.output, pattern or ".")
 
     def harness_pod(self) -> dict[str, Any]:
-        pods: list[dict[str, Any]] = self.cluster.get("pods", "--namespace", HOME, "--field-selector=status.phase=Running")["items"]
-        return pods[0]
+        return dict(self.cluster.get("pods", "--namespace", HOME, "--field-selector=status.phase=Running")["items"][0])
 
     def seconds_until_faults_end(self, since: float) -> float:
         """Measured from outside, at the end of the first probe that finds no fault."""

@@ -56,8 +56,8 @@ class Kills(AttachCase):
             was_injected = "fault " in command.output
             since = time.monotonic()
             pids = self.hit(victim, how, command, namespace)
-            took = self.await_end_of_faults(since, command, victim, how)
-            print(f"KILL {turn}: {how.name} of the {victim} during '{fault}', injected: {was_injected}, ended: {took:.1f} s", flush=True)
+            took = self.await_end_of_faults(since)
+            print(f"KILL {turn}: {how.name} of the {victim}, '{fault}', injected: {was_injected}, ended: {took:.1f} s")
             self.assertLess(took, FAULTS_END_WITHIN_S)
             send(pids if how == signal.SIGSTOP else [], signal.SIGKILL)
             self.assertNotEqual(command.wait(), 0)
@@ -65,11 +65,11 @@ class Kills(AttachCase):
             self.assertEqual(self.owner.test_data(), [])
             self.assertEqual(self.owner.faults(), [])
 
-    def await_end_of_faults(self, since: float, command: Command, victim: str, how: signal.Signals) -> float:
+    def await_end_of_faults(self, since: float) -> float:
         """The time of the first probe after which no fault was seen again."""
         took = self.seconds_until_faults_end(since)
-        # A harness that lives on may still inject its fault before it notices.
-        while (victim, how) == ("command", signal.SIGSTOP) and time.monotonic() - since < FAULTS_END_WITHIN_S and not command.ended:
+        # A harness that lives on may still inject its fault, and the rules of a kill show only while the server listens.
+        while time.monotonic() - since < FAULTS_END_WITHIN_S + 2:
             if self.owner.faults():
                 took = self.seconds_until_faults_end(since)
         return took

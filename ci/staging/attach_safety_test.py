@@ -9,7 +9,7 @@ import unittest
 from collections.abc import Callable
 
 from .attach_case import FAULTS_END_WITHIN_S, AttachCase
-from .commands import StagingError, eventually, require
+from .commands import StagingError
 from .owner import HOME
 from .pods import list_pods
 
@@ -53,11 +53,17 @@ class Refusals(AttachCase):
         self.refused(3, "Pod Security Standard `baseline`")
 
     def test_the_admission_policy_admits_no_other_container(self) -> None:
-        container = {"name": "other", "image": self.staging.settings["image"], "command": ["sh"]}
-        with self.assertRaisesRegex(StagingError, "chamber-fault-containers"):
-            self.cluster.kubectl(f"--as=system:serviceaccount:{HOME}:chamber", "patch", "pod", "vault-0", "--namespace=vault",
-                                 "--subresource=ephemeralcontainers", "--dry-run=server",
-                                 "--patch", json.dumps({"spec": {"ephemeralContainers": [container]}}))
+        debug = (f"--as=system:serviceaccount:{HOME}:chamber", "debug", "vault-0", "--namespace=vault", "--profile=general")
+        for image, condition in ((self.staging.settings["image"], "c.command"), ("localhost/other", "c.image")):
+            with self.assertRaisesRegex(StagingError, f"chamber-fault-containers.*{condition}"):
+                self.cluster.kubectl(*debug, f"--image={image}", "--image-pull-policy=Never", "--", "sh")
+
+    def test_a_login_that_is_refused_writes_nothing(self) -> None:
+        patch = ("patch", "secret", "chamber-postgres", "--namespace", HOME, "--type=merge", "--patch")
+        data = self.cluster.get("secret", "chamber-postgres", "--namespace", HOME)["data"]
+        self.addCleanup(self.cluster.kubectl, *patch, json.dumps({"data": data}))
+        self.cluster.kubectl(*patch, '{"stringData": {"password": "not-the-password"}}')
+        self.refused(3, "not run: .*attach grants FILE postgres", "postgres-switchover")
 
     def test_a_disruption_budget_without_room(self) -> None:
         (budget,) = self.cluster.get("poddisruptionbudgets", "--namespace=vault")["items"]
@@ -97,7 +103,8 @@ class Stops(AttachCase):
 
     def test_an_alert_fires(self) -> None:
         self.addCleanup(self.owner.bystander.set_alert, False)
-        self.write_attach_file(stop_when=[{"prometheus": self.owner.bystander.prometheus_url, "query": 'ALERTS{severity="page"}'}])
+        query = {"prometheus": self.owner.bystander.prometheus_url, "query": 'ALERTS{severity="page"}'}
+        self.write_attach_file(stop_when=[query])
         self.stopped_by(lambda: self.owner.bystander.set_alert(True), "has a result")
 
     def test_a_health_check_fails(self) -> None:
@@ -126,10 +133,18 @@ class Stops(AttachCase):
         standby = next(pod for pod in list_pods(self.cluster, "vault") if pod.labels.get("vault-active") != "true")
         self.cluster.kubectl("delete", "pod", standby.name, "--namespace=vault", "--wait=false")
         self.expect(first, 4, "was deleted, and no fault of this run hit it")
-        eventually("its successor", lambda: require(standby.uid not in [pod.uid for pod in list_pods(self.cluster, "vault")], "it ends"))
+
+    def test_an_untargeted_node_is_not_ready(self) -> None:
+        command = self.start_run(self.write_scenario())
+        command.await_output("load ")
+        standby = next(pod for pod in list_pods(self.cluster, "vault") if pod.labels.get("vault-active") != "true")
+        self.addCleanup(self.owner.signal, "vault", standby.name, "vault", "SIGCONT")
+        self.owner.signal("vault", standby.name, "vault", "SIGSTOP")
+        self.expect(command, 4, "is not ready, and no fault of this run hit it")
 
     def test_a_workload_is_down_for_twice_its_budget(self) -> None:
-        scenario = self.write_scenario("do: pause, target: vault.leader, for: 50s", check="{outage: vault.register, at_most: 200ms}")
+        check = "{outage: vault.register, at_most: 200ms}"
+        scenario = self.write_scenario("do: pause, target: vault.leader, for: 50s", check=check)
         self.expect(self.start_run(scenario), 1, "stopped: .*more than twice its budget")
         self.assertEqual(self.owner.faults(), [])
 

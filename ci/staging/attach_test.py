@@ -23,6 +23,11 @@ load:
 duration: 6s
 checks: [{no_lost_acks: vault.register}, {no_lost_acks: postgres.append}, {no_lost_acks: objectstore.put_get}]
 """
+MATRIX = """\
+name: ours
+about: A test.
+axes: {environment: [as-written], configuration: [minimal], substrate: [staging.yaml], scenario: [failover/vault-step-down]}
+"""
 
 
 class Landing(AttachCase):
@@ -64,6 +69,11 @@ class Scenarios(AttachCase):
         for fault in ("evict_pod", "delete_pod"):
             self.expect(self.start_run(self.write_scenario(f"do: {fault}, target: vault.standby.one", 8)), 0, "replaced by")
 
+    def test_a_matrix_runs_one_case_at_a_time(self) -> None:
+        self.write_attach_file(namespaces=["vault"])
+        (self.directory / "ours.yaml").write_text(MATRIX)
+        self.expect(self.start("matrix", "run", "./ours.yaml", "--times", "2", "--jobs", "2"), 0, "2 passed")
+
 
 class Schedule(AttachCase):
     def start_job(self, name: str) -> str:
@@ -92,7 +102,8 @@ class Schedule(AttachCase):
         claim = storage | {"resources": {"requests": {"storage": "1Gi"}}}
         self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "List", "items": [
             {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "results"}, "spec": volume},
-            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "results", "namespace": HOME}, "spec": claim}]}))
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "results", "namespace": HOME},
+             "spec": claim}]}))
         self.addCleanup(self.cluster.kubectl, "delete", "cronjob,configmap", "chamber-scheduled", "--namespace", HOME)
         self.addCleanup(lambda: self.start("attach", "stop", "staging.yaml", "--lift").wait())
         self.write_attach_file(namespaces=["vault"])
