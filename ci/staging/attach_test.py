@@ -72,14 +72,15 @@ class Scenarios(AttachCase):
     def test_a_matrix_runs_one_case_at_a_time(self) -> None:
         self.write_attach_file(namespaces=["vault"])
         (self.directory / "ours.yaml").write_text(MATRIX)
-        self.expect(self.start("matrix", "run", "./ours.yaml", "--times", "2", "--jobs", "2"), 0, "2 passed")
+        self.expect(self.start("matrix", "run", "./ours.yaml", "--times", "2", "--jobs", "2"), 0, "2 of 2 cases passed")
 
 
 class Schedule(AttachCase):
     def start_job(self, name: str) -> str:
         """Starts a Job of the CronJob and returns its log."""
         self.cluster.kubectl("create", "job", name, "--from=cronjob/chamber-scheduled", "--namespace", HOME)
-        self.addCleanup(self.cluster.kubectl, "delete", "job", name, "--namespace", HOME, "--cascade=foreground")
+        # The CronJob keeps only the last Job that failed.
+        self.addCleanup(self.cluster.kubectl, "delete", "job", name, "-n", HOME, "--cascade=foreground", "--ignore-not-found")
 
         def require_end() -> None:
             status = self.cluster.get("job", name, "--namespace", HOME)["status"]
