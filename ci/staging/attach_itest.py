@@ -1,4 +1,4 @@
-"""Runs on a platform that chamber attaches to: python3 -m ci.staging.attach_test [CLASS[.TEST]…]"""
+"""Runs on a platform that chamber attaches to: python3 -m ci.staging.attach_itest [CLASS[.TEST]…]"""
 
 import json
 import unittest

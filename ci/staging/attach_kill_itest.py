@@ -1,4 +1,4 @@
-"""Kills or freezes a part of chamber at random moments: python3 -m ci.staging.attach_kill_test
+"""Kills or freezes a part of chamber at random moments: python3 -m ci.staging.attach_kill_itest
 
 CHAMBER_TEST_SEED repeats the moments, and CHAMBER_ATTACH_KILLS changes their number (default: 20).
 """

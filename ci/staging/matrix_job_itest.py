@@ -1,6 +1,6 @@
 """`chamber matrix job` on a real cluster, with only the rights that the manual lists.
 
-    python3 -m ci.staging.matrix_job_test [TEST…]
+    python3 -m ci.staging.matrix_job_itest [TEST…]
 
 CHAMBER_BUILD names the build directory (default: build/release). STAGING_CLUSTER names the state directory of a cluster
 to reuse.

@@ -1,4 +1,4 @@
-"""The refusals and stop conditions that need a cluster: python3 -m ci.staging.attach_safety_test [CLASS[.TEST]…]
+"""The refusals and stop conditions that need a cluster: python3 -m ci.staging.attach_safety_itest [CLASS[.TEST]…]
 
 harness/session/attach/attach_fit_test.cc has the refusals that follow from the plan and the manifests alone.
 """
