@@ -37,7 +37,7 @@ Result<void> LineChannel::send(const nlohmann::json& message, Deadline deadline)
 }
 
 Result<nlohmann::json> LineChannel::receive(Deadline deadline) {
-  std::array<char, 64 * 1024> block{};
+  std::array<char, std::size_t{64} << 10> block{};
   while (true) {
     if (const std::size_t end = received_.find('\n', searched_); end != std::string::npos) {
       nlohmann::json message = nlohmann::json::parse(std::string_view(received_).substr(0, end), nullptr, false);
