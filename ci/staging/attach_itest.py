@@ -10,7 +10,7 @@ from .owner import HOME
 SHIPPED = (
     "vault-step-down", "vault-leader-isolated", "vault-leader-isolated-inbound", "vault-leader-isolated-outbound",
     "vault-leader-paused", "lossy-link", "slow-raft-link", "vault-leader-killed", "postgres-switchover",
-    "postgres-primary-host-lost", "objectstore-node-lost",
+    "postgres-primary-host-lost", "objectstore-node-lost", "thin-link-to-objectstore",
 )
 LOAD_ON_ALL = """\
 name: all
@@ -68,6 +68,10 @@ class Scenarios(AttachCase):
         self.write_attach_file(faults="api")
         for fault in ("evict_pod", "delete_pod"):
             self.expect(self.start_run(self.write_scenario(f"do: {fault}, target: vault.standby.one", 8)), 0, "replaced by")
+
+    def test_a_server_crashes_under_its_supervisor(self) -> None:
+        scenario = self.write_scenario("do: crash, target: postgres.sync, program: postgres", 12, "postgres")
+        self.expect(self.start_run(scenario), 0, r"crash postgres-\d: .*postgres gone")
 
     def test_a_matrix_runs_one_case_at_a_time(self) -> None:
         self.write_attach_file(namespaces=["vault"])
