@@ -147,7 +147,7 @@ class Run {
     if (!stopped.empty()) recorder_->event(EventKind::kNote, kStoppedEarly, stopped);
     CHAMBER_CHECK(recorder_->close());
     if (request_.stop.stop_requested()) outcome_.incomplete = stopped.empty() ? "interrupted" : "stopped: " + stopped;
-    // What was recorded before a stop condition is still checked.
+    // The checks still run on the history that was recorded before a stop condition.
     CHAMBER_CHECK(judge(stopped.empty() ? request_.stop : std::stop_token()));
     return std::move(outcome_);
   }

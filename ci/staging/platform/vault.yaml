@@ -137,6 +137,7 @@ spec:
           # As in the chart, a shell is process 1 and passes no signal on, so a hook stops Vault.
           command: [/bin/sh, -ec]
           args: [vault server -config=/vault/config/extraconfig-from-values.hcl; exit 0]
+          # The 5 s are the chart's preStopSleepSeconds, in which the pod leaves its Services.
           lifecycle: {preStop: {exec: {command: [/bin/sh, -c, "sleep 5 && kill -TERM $(pidof vault)"]}}}
           securityContext: {allowPrivilegeEscalation: false}
           env:
