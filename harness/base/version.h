@@ -4,7 +4,7 @@
 
 namespace chamber {
 
-// Of this program, as the top CMakeLists.txt has it: "0.3.0".
+// Of this program, as the top CMakeLists.txt has it: "0.5.0".
 [[nodiscard]] std::string_view version();
 
 }  // namespace chamber
