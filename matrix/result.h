@@ -156,7 +156,7 @@ struct MatrixResult {
 [[nodiscard]] std::string matrix_result_schema();
 // kInput, also when what is written twice does not agree: a count, a status, a case that is gone. `name` stands for the
 // file. What chamber 0.1.0 wrote is read, with the status that its attempts have by today's rules.
-[[nodiscard]] Result<Attempt> attempt_from_json(const nlohmann::json& json, std::string_view name);
-[[nodiscard]] Result<MatrixResult> matrix_result_from_json(const nlohmann::json& json, std::string_view name);
+[[nodiscard]] Result<Attempt> attempt_from_json(const nlohmann::json& value, std::string_view name);
+[[nodiscard]] Result<MatrixResult> matrix_result_from_json(const nlohmann::json& value, std::string_view name);
 
 }  // namespace chamber::matrix

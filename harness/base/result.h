@@ -98,10 +98,11 @@ tl::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> f
     if (!result) return tl::unexpected(result.error()); \
     std::move(result).value();                          \
   })
-#define CHAMBER_CHECK_(result, expression)              \
-  do {                                                  \
-    auto result = (expression);                         \
-    if (!result) return tl::unexpected(result.error()); \
+// It copies, because a reference could point into a temporary of the expression.
+#define CHAMBER_CHECK_(result, expression)                                                \
+  do {                                                                                    \
+    auto result = (expression); /* NOLINT(performance-unnecessary-copy-initialization) */ \
+    if (!result) return tl::unexpected(result.error());                                   \
   } while (false)
 
 // The value of a Result, or return its error from the enclosing function. A GNU statement expression, which both

@@ -62,8 +62,9 @@ doc::Shape<CheckResult> result_shape() {
           "drawing", "A violation, as operations over time.", false, bars.schema(),
           [bars](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
             auto drawing = bars.read(node, mistakes);
-            if (drawing) one.drawing = *std::move(drawing);
-            return drawing.has_value();
+            if (!drawing) return false;
+            one.drawing = *std::move(drawing);
+            return true;
           },
           [bars](const CheckResult& one) -> std::optional<doc::Json> {
             if (one.drawing.empty()) return std::nullopt;
@@ -73,8 +74,9 @@ doc::Shape<CheckResult> result_shape() {
           "not_enforced", "Why the check ran but does not count toward the verdict.", false, reason.schema(),
           [reason](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
             auto text = reason.read(node, mistakes);
-            if (text) one.not_enforced = *std::move(text);
-            return text.has_value();
+            if (!text) return false;
+            one.not_enforced = *std::move(text);
+            return true;
           },
           [reason](const CheckResult& one) -> std::optional<doc::Json> {
             if (one.not_enforced.empty()) return std::nullopt;

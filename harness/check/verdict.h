@@ -72,6 +72,6 @@ struct Verdict {
 [[nodiscard]] document::Shape<Judgement> judgement_shape();
 [[nodiscard]] const document::Shape<Verdict>& verdict_shape();
 [[nodiscard]] nlohmann::json to_json(const Verdict& verdict);
-[[nodiscard]] Result<Verdict> verdict_from_json(const nlohmann::json& json);
+[[nodiscard]] Result<Verdict> verdict_from_json(const nlohmann::json& object);
 
 }  // namespace chamber

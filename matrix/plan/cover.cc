@@ -65,7 +65,7 @@ class OpenPairs {
 
  private:
   [[nodiscard]] std::size_t index(std::size_t axis, int value) const {
-    return static_cast<std::size_t>(first_[axis] + value);
+    return static_cast<std::size_t>(first_[axis]) + static_cast<std::size_t>(value);
   }
   void set(std::size_t a, int va, std::size_t b, int vb, bool open) {
     const std::size_t at = place(a, va, b, vb);

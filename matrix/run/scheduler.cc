@@ -41,7 +41,7 @@ bool Scheduler::fits(const Job& job) const {
 std::optional<Job> Scheduler::next() {
   const auto found = std::find_if(waiting_.begin(), waiting_.end(), [this](const Job& job) { return fits(job); });
   if (found == waiting_.end()) return std::nullopt;
-  const Job job = *found;
+  Job job = *found;
   waiting_.erase(found);
   ++running_;
   used_cores_ += cores_of(job);

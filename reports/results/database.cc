@@ -17,7 +17,7 @@ Result<void> Database::transaction(const std::function<Result<void>()>& body) {
     if (broken) CHAMBER_CHECK(reconnect());
     broken = true;  // unless it ends well
     CHAMBER_CHECK(begin());
-    const Result<void> done = body();
+    Result<void> done = body();
     if (!done) {
       if (done.error().kind() != ErrorKind::kUnavailable) {
         if (const auto undone = run("ROLLBACK"); !undone) log::debug("{}", undone.error().message());

@@ -33,7 +33,8 @@ struct LogFile {
 bool reads_as_warning(std::string_view line) {
   constexpr std::array<std::string_view, 9> kLevels = {"WARN",      "ERROR",      "FATAL",      "PANIC",    "CRITICAL",
                                                        ":\"warn\"", ":\"error\"", ":\"fatal\"", "level=err"};
-  return std::ranges::any_of(kLevels, [&](std::string_view level) { return line.find(level) != line.npos; });
+  return std::ranges::any_of(kLevels,
+                             [&](std::string_view level) { return line.find(level) != std::string_view::npos; });
 }
 
 // The line without its numbers and hexadecimal ids. The number in a node's name ("vault-1") stays.
@@ -43,7 +44,7 @@ std::string log_pattern(std::string_view line) {
     const std::size_t length = std::min(line.find_first_not_of("0123456789abcdef"), line.size());
     const std::string_view run = line.substr(0, std::max<std::size_t>(length, 1));
     const bool is_node = length == 1 && pattern.ends_with('-');
-    if (is_node || run.find_first_of("0123456789") == run.npos) pattern += run;
+    if (is_node || run.find_first_of("0123456789") == std::string_view::npos) pattern += run;
     line.remove_prefix(run.size());
   }
   return pattern;

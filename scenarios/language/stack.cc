@@ -106,8 +106,9 @@ Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
     const Shape<ComponentEntry> shape = component_shape(spec, vocabulary);
     const auto set = [shape, name = spec.name](StackEntry& stack, const Node& node, Mistakes& mistakes) {
       std::optional<ComponentEntry> entry = shape.read(node, mistakes);
-      if (entry) stack.components.insert_or_assign(name, *std::move(entry));
-      return entry.has_value();
+      if (!entry) return false;
+      stack.components.insert_or_assign(name, *std::move(entry));
+      return true;
     };
     const auto get = [shape, name = spec.name](const StackEntry& stack) -> std::optional<Json> {
       const auto found = stack.components.find(name);

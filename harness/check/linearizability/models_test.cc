@@ -83,7 +83,7 @@ TEST(SequenceHash, EqualSequencesHaveEqualHashesHoweverTheyCameAbout) {
 }
 
 std::optional<std::string> kv_step(const std::string& state, const Operation& operation) {
-  const std::string text = operation.value ? std::to_string(*operation.value) : "";
+  std::string text = operation.value ? std::to_string(*operation.value) : "";
   if (operation.function == Function::kWrite) return text;
   if (operation.function == Function::kAppend) return state + text;
   if (operation.outcome == Outcome::kOk && text != state) return std::nullopt;
@@ -176,7 +176,7 @@ TEST(KvModel, AgreesWithBruteForceOnWhatTextsTell) {
       });
       history.texts = texts;
       const auto step = [&](const std::string& before, const Operation& operation) -> std::optional<std::string> {
-        const std::string text = operation.value ? texts[static_cast<std::size_t>(*operation.value - kTextValue)] : "";
+        std::string text = operation.value ? texts[static_cast<std::size_t>(*operation.value - kTextValue)] : "";
         if (operation.function == Function::kWrite) return text;
         if (operation.function == Function::kAppend) return before + text;
         if (operation.outcome == Outcome::kOk && text != before) return std::nullopt;

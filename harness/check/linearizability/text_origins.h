@@ -22,6 +22,7 @@ class OperationTexts {
   explicit OperationTexts(const History& history) : history_(history) {}
   OperationTexts(const OperationTexts&) = delete;
   OperationTexts& operator=(const OperationTexts&) = delete;
+  ~OperationTexts() = default;
   // Good as long as the history and this are there.
   [[nodiscard]] std::string_view of(const Operation& operation);
 

@@ -14,7 +14,7 @@ namespace chamber {
 class JsonWebKeySet {
  public:
   // kSystem when the text is no key set. Keys of other kinds than RSA are passed over.
-  [[nodiscard]] static Result<JsonWebKeySet> parse(std::string_view json);
+  [[nodiscard]] static Result<JsonWebKeySet> parse(std::string_view text);
   ~JsonWebKeySet();
   JsonWebKeySet(const JsonWebKeySet&) = delete;
   JsonWebKeySet& operator=(const JsonWebKeySet&) = delete;
