@@ -16,7 +16,8 @@ FAKE_TOOLS = {
     "apt-get": 'echo "$*" >>"$MACHINE/apt-calls"\n'
                'case "$*" in *update) cat "$MACHINE/archive" >"$MACHINE/lists" ;; *) exit "${APT_EXIT:-0}" ;; esac',
 }
-DEBIAN_12 = UBUNTU_24_04 = ("clang-14", "clang-format-14", "clang-tidy-14")
+UBUNTU_24_04 = ("clang-14", "clang-format-14")
+DEBIAN_12 = (*UBUNTU_24_04, "clang-tidy-22")
 DEBIAN_13 = ("docker-cli",)
 DOCKER_PACKAGES = {"docker.io", "docker-cli"}
 
@@ -94,8 +95,9 @@ class Docker(Machine):
 
 
 class Distributions(Machine):
-    def test_clang_14_is_taken_where_there_is_one(self):
-        for archive, expected in ((UBUNTU_24_04, set(UBUNTU_24_04)), (DEBIAN_13, {"clang", "clang-format", "clang-tidy"})):
+    def test_the_pinned_clang_tools_are_taken_where_they_exist(self):
+        for archive, expected in ((DEBIAN_12, set(DEBIAN_12)), (UBUNTU_24_04, {*UBUNTU_24_04, "clang-tidy"}),
+                                  (DEBIAN_13, {"clang", "clang-format", "clang-tidy"})):
             self.machine(archive)
             self.assertEqual({p for p in self.installs("--tests") if "clang" in p}, expected)
 

@@ -1,107 +1,208 @@
-"""Runs clang-tidy on what the release build compiles, for a limited time: what the last commit and the working tree touch
-first, then the rest. A file that was clean is not looked at again until it, a header of ours, or .clang-tidy changes."""
+"""Runs clang-tidy. `ci/lint` calls it from the root of the checkout.
+
+Parsing headers takes most of clang-tidy's time, so it reads the sources in the units that the build compiles: all files of a
+library together, and tests in small groups. A unit that was clean is skipped until it, one of its headers or the rules change.
+"""
 
 import argparse
-import collections.abc
 import concurrent.futures
+import dataclasses
+import functools
 import hashlib
 import json
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import subprocess
 import sys
+import threading
 import time
 
 BUILD = pathlib.Path("build/tidy")  # configured, not built
+RULES = pathlib.Path(".clang-tidy")
+# Names the last commit at which the whole tree was clean.
+BASELINE = pathlib.Path("ci/tidy-baseline")
+INCLUDE = re.compile(r'^#include (?:"([^"]+)"|<[^>]+>)', re.MULTILINE)
+# The libraries that most units include. Precompiling them halves the time.
+LIBRARY_HEADERS = ("algorithm", "chrono", "filesystem", "fstream", "functional", "map", "set", "thread", "fmt/format.h",
+                   "nlohmann/json.hpp", "spdlog/spdlog.h", "tl/expected.hpp")
+FINDING = re.compile(r"^(?=\S+:\d+:\d+: (?:error|warning): )", re.MULTILINE)
 
 
-def cache_folder() -> pathlib.Path:
-    caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
-    folder = pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber") / "tidy"
-    folder.mkdir(parents=True, exist_ok=True)
-    return folder
+def git(*arguments: str) -> list[str]:
+    return subprocess.run(["git", *arguments], check=True, capture_output=True, text=True).stdout.splitlines()
 
 
-def compiled_files() -> list[pathlib.Path]:
-    """Leaves in BUILD how each is compiled by itself, without GCC's precompiled headers, which clang can't read."""
-    subprocess.run(["cmake", "--preset", "release", "-B", BUILD, "-DCHAMBER_JOINED=OFF"], check=True, stdout=subprocess.DEVNULL)
-    saved = BUILD / "compile_commands.json"
-    commands = json.loads(saved.read_text())
-    for command in commands:
-        command["command"] = re.sub(r" -include \S+/cmake_pch\.hxx", "", command["command"])
-    saved.write_text(json.dumps(commands))
-    root = pathlib.Path.cwd()
-    files = {pathlib.Path(command["file"]) for command in commands}
-    return sorted(file.relative_to(root) for file in files if file.is_relative_to(root) and BUILD.resolve() not in file.parents)
+@functools.cache
+def text_of(file: str) -> str:
+    return pathlib.Path(file).read_text(encoding="utf-8")
 
 
-def changed_files() -> set[str]:
-    """Against the commit before this one, and what is not committed."""
-    commands = (["git", "diff", "--name-only", "HEAD~1"], ["git", "diff", "--name-only", "HEAD"])
-    return {name for command in commands for name in subprocess.run(command, capture_output=True, text=True).stdout.split("\n")}
+@dataclasses.dataclass
+class Unit:
+    sources: list[str]
+
+    @functools.cached_property
+    def headers(self) -> set[str]:
+        """Our headers that it includes, directly or not."""
+        found: set[str] = set()
+        todo = list(self.sources)
+        while todo:
+            for name in INCLUDE.findall(text_of(todo.pop())):
+                if name and name not in found and pathlib.Path(name).exists():
+                    found.add(name)
+                    todo.append(name)
+        return found
+
+    def joined(self) -> tuple[str, list[str]]:
+        """The sources as one text, and the `file:line` that each of its lines came from. They are not joined by #include, because
+        the analyzer and several checks look only at the main file."""
+        lines, origins = [], []
+        earlier: set[str] = set()
+        for source in self.sources:
+            own = text_of(source).splitlines()
+            for number, line in enumerate(own, 1):
+                lines.append("" if line in earlier else line)  # a repeated #include is a finding only within one file
+                origins.append(f"{source}:{number}")
+            earlier.update(line for line in own if INCLUDE.match(line))
+        return "\n".join(lines) + "\n", origins
 
 
-def fingerprint() -> collections.abc.Callable[[pathlib.Path], str]:
-    """A function of a file: the digest of it, of every header of ours, and of the rules. Coarse, but never stale."""
-    common = hashlib.sha256(pathlib.Path(".clang-tidy").read_bytes())
-    headers = subprocess.run(["git", "ls-files", "*.h"], check=True, capture_output=True, text=True).stdout.split()
-    texts = {header: pathlib.Path(header).read_bytes() for header in sorted(headers) if pathlib.Path(header).exists()}
-
-    def included(text: bytes, seen: set[str]) -> set[str]:
-        for header, content in texts.items():
-            if header not in seen and header.encode() in text:
-                seen.add(header)
-                included(content, seen)
-        return seen
-
-    def of(file: pathlib.Path) -> str:
-        text = file.read_bytes()
-        digest = common.copy()
-        digest.update(text)
-        for header in sorted(included(text, set())):
-            digest.update(texts[header])
-        return digest.hexdigest()
-
-    return of
+def configure() -> tuple[list[Unit], list[str]]:
+    """Returns the units, and compiler flags that suit all of them."""
+    subprocess.run(["cmake", "--preset", "release", "-B", BUILD], check=True, stdout=subprocess.DEVNULL)
+    sources = files_of_tree("*.cc")  # without those that the build generates
+    units, flags = [], {"-std=gnu++20"}
+    for command in json.loads((BUILD / "compile_commands.json").read_text()):
+        line = re.sub(r"-isystem ", "-isystem", command["command"])
+        flags.update(word for word in shlex.split(line) if word.startswith(("-D", "-I", "-isystem")))
+        if "/Unity/" in command["file"]:
+            names = map(os.path.relpath, INCLUDE.findall(text_of(command["file"])))
+            units.append(Unit([name for name in names if name in sources]))
+    joined = {source for unit in units for source in unit.sources}
+    units += [Unit([source]) for source in sources if source not in joined]
+    return units, sorted(flags)
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--minutes", type=float, required=True)
-    parser.add_argument("--changed", action="store_true", help="only what the last commit and the working tree touch")
+def files_of_tree(pattern: str) -> list[str]:
+    names = git("ls-files", "--cached", "--others", "--exclude-standard", pattern)
+    return [name for name in names if pathlib.Path(name).exists()]
+
+
+def changed_files() -> set[str] | None:
+    """Since the baseline, including uncommitted and new files. None means that everything has to be checked."""
+    try:
+        changed = {*git("diff", "--name-only", BASELINE.read_text().strip(), "--"),
+                   *git("ls-files", "--others", "--exclude-standard")}
+    except (FileNotFoundError, subprocess.CalledProcessError):
+        print(f"clang-tidy: this clone lacks the commit in {BASELINE}, so every file is checked")
+        return None
+    return None if str(RULES) in changed else changed
+
+
+def units_for(changed: set[str], units: list[Unit]) -> list[Unit]:
+    """A header is checked in one unit that includes it, if possible one from its own directory."""
+    chosen = [unit for unit in units if changed.intersection(unit.sources)]
+    for header in sorted(changed):
+        including = [unit for unit in units if header in unit.headers]
+        own = [unit for unit in including if any(pathlib.Path(s).parent == pathlib.Path(header).parent for s in unit.sources)]
+        if including and not any(unit in chosen for unit in own or including):
+            chosen.append((own or including)[0])
+    return chosen
+
+
+class Tidy:
+    def __init__(self, flags: list[str], analyzer: bool, deadline: float) -> None:
+        program = shutil.which("clang-tidy-22") or shutil.which("clang-tidy")
+        if program is None:
+            sys.exit("clang-tidy is not installed: run ci/deps --tests")
+        self.command = [program, "--quiet", f"--config-file={RULES}", *([] if analyzer else ["--checks=-clang-analyzer-*"])]
+        self.compiler = pathlib.Path(program).resolve().with_name("clang++")
+        self.flags, self.deadline = flags, deadline
+        self.precompiled: dict[bool, pathlib.Path] = {}
+        self.precompiling = threading.Lock()
+        version = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
+        self.settings = [re.findall(r"version \S+", version), self.command[1:], text_of(str(RULES))]
+        caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
+        self.clean = pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber") / "tidy"
+        self.clean.mkdir(parents=True, exist_ok=True)
+
+    def precompiled_header(self, for_tests: bool) -> pathlib.Path:
+        with self.precompiling:
+            if for_tests not in self.precompiled:
+                header = BUILD / ("tests.h" if for_tests else "libraries.h")
+                names = (*LIBRARY_HEADERS, "gmock/gmock.h") if for_tests else LIBRARY_HEADERS
+                header.write_text("".join(f"#include <{name}>\n" for name in names))
+                output = header.with_suffix(".pch")
+                subprocess.run([self.compiler, *self.flags, "-fpch-instantiate-templates", "-xc++-header", header, "-o", output],
+                               check=True)
+                self.precompiled[for_tests] = output
+            return self.precompiled[for_tests]
+
+    def findings_in(self, unit: Unit) -> list[str] | None:
+        """None when the time ran out."""
+        inputs = [self.settings, [text_of(file) for file in (*unit.sources, *sorted(unit.headers))]]
+        mark = self.clean / hashlib.sha256(json.dumps(inputs).encode()).hexdigest()
+        if mark.exists():
+            return []
+        text, origins = unit.joined()
+        file = (BUILD / "units" / unit.sources[0]).resolve()
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text, encoding="utf-8")
+        header = self.precompiled_header(for_tests=unit.sources[0].endswith("test.cc"))
+        try:
+            done = subprocess.run([*self.command, file, "--", *self.flags, "-include-pch", header], capture_output=True,
+                                  text=True, timeout=self.deadline - time.monotonic())
+        except subprocess.TimeoutExpired:
+            return None
+        if done.returncode == 0:
+            mark.touch()
+            return []
+        said = re.sub(re.escape(str(file)) + r":(\d+)", lambda place: origins[int(place[1]) - 1], done.stdout)
+        findings = FINDING.split(said.replace(f"{pathlib.Path.cwd()}/", ""))
+        return [finding for finding in findings if finding] or [f"clang-tidy failed on {unit.sources[0]}:\n{done.stderr[-2000:]}"]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--minutes", type=float, required=True, help="the time limit; running out of time is a failure")
+    parser.add_argument("--changed", action="store_true", help=f"only what changed since the commit in {BASELINE}")
+    parser.add_argument("--analyzer", metavar="I/N", help="also run the static analyzer, on the I-th of N shares of the units")
     options = parser.parse_args()
     deadline = time.monotonic() + 60 * options.minutes
-    tidy = shutil.which("clang-tidy-14") or shutil.which("clang-tidy")
-    if tidy is None:
-        sys.exit("clang-tidy is not installed: ci/deps --tests")
 
-    clean, of, changed = cache_folder(), fingerprint(), changed_files()
-    prints = {file: of(file) for file in compiled_files()}
-    todo = [file for file, digest in prints.items() if not (clean / digest).exists()]
-    if options.changed:
-        todo = [file for file in todo if str(file) in changed]
-    todo.sort(key=lambda file: str(file) not in changed)
+    units, flags = configure()
+    included = {header for unit in units for header in unit.headers}
+    findings: set[str] = set()
 
-    def look_at(file: pathlib.Path) -> subprocess.CompletedProcess[str] | None:
-        if time.monotonic() > deadline:
-            return None
-        command = [tidy, "--quiet", "--extra-arg=-Wno-unknown-warning-option", "-p", str(BUILD), str(file)]
-        done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
-        if done.returncode == 0:
-            (clean / prints[file]).touch()
-        return done
+    def report(found: list[str]) -> None:
+        """Every unit that includes a header repeats its findings."""
+        for finding in found:
+            if (first_line := finding.partition("\n")[0]) not in findings:
+                findings.add(first_line)
+                print(finding, end="", flush=True)
 
+    report([f"{header}: no source file includes it\n" for header in files_of_tree("*.h") if header not in included])
+    chosen = sorted(units, key=lambda unit: -sum(len(text_of(source)) for source in unit.sources))
+    if options.changed and (changed := changed_files()) is not None:
+        chosen = units_for(changed, chosen)
+    if options.analyzer:
+        share, shares = map(int, options.analyzer.split("/"))
+        chosen = chosen[share - 1::shares]
+
+    tidy = Tidy(flags, options.analyzer is not None, deadline)
+    left = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        outcomes = list(pool.map(look_at, todo))
-    wrong = [outcome for outcome in outcomes if outcome is not None and outcome.returncode != 0]
-    left = outcomes.count(None)
-    for outcome in wrong:
-        print(outcome.stdout)
-    print(f"clang-tidy: {len(todo) - left} of {len(prints)} files looked at, "
-          f"{len(wrong)} with mistakes" + (f", {left} left for the next run: time was up" if left else ""))
-    sys.exit(1 if wrong else 0)
+        for outcome in pool.map(tidy.findings_in, chosen):
+            left += outcome is None
+            report(outcome or [])
+    print(f"clang-tidy: {len(chosen) - left} of {len(units)} units checked, {len(findings)} findings")
+    if left:
+        print(f"clang-tidy: {left} units were not checked within {options.minutes:g} minutes. Run it again to continue.")
+    return 1 if findings or left else 0
 
 
-main()
+if __name__ == "__main__":
+    sys.exit(main())
