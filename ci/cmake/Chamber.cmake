@@ -21,6 +21,7 @@ pkg_check_modules(QUEUE REQUIRED IMPORTED_TARGET libnetfilter_queue libmnl)
 
 option(CHAMBER_JOINED "Compile several files together (a unity build)" ON)
 option(CHAMBER_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
+option(CHAMBER_COVERAGE "Record which functions are executed, for ci/coverage (needs GCC)" OFF)
 
 # What every target of ours is compiled with. Per target, so that nothing leaks into what others build.
 add_library(chamber_options INTERFACE)
@@ -39,9 +40,16 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_compile_options(chamber_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 target_link_libraries(chamber_options INTERFACE Threads::Threads nlohmann_json::nlohmann_json)
+if(CHAMBER_COVERAGE)
+  add_library(chamber_coverage_record OBJECT ci/function_coverage/record.c)
+  target_compile_options(chamber_coverage_record PRIVATE -Wall -Wextra -Werror)
+  target_compile_options(chamber_options INTERFACE -g1 -finstrument-functions
+    -finstrument-functions-exclude-file-list=/usr/,_test.cc,_itest.cc)
+  target_link_options(chamber_options INTERFACE -Wl,--build-id)
+  target_link_libraries(chamber_options INTERFACE chamber_coverage_record $<TARGET_OBJECTS:chamber_coverage_record>)
+endif()
 
 # What many files include is read once for all targets that are compiled alike: it took the compiler a quarter of its time.
-# A file names what it uses all the same: ci/tidy.py reads each without them.
 function(_chamber_headers target alike)
   get_property(first GLOBAL PROPERTY "chamber_headers_${alike}")
   if(first)
@@ -73,6 +81,14 @@ if(CCACHE)
 endif()
 
 add_custom_target(benchmarks)  # not part of the default target
+add_custom_target(sanitized)  # what the night runs with a sanitizer: the unit tests and the program
+
+# A sanitizer's runtime cannot be linked statically, so such a program goes without.
+function(chamber_static_program target)
+  set(plain $<$<CONFIG:RelWithDebInfo>:-fno-sanitize=all>)
+  target_compile_options(${target} PRIVATE ${plain})
+  target_link_options(${target} PRIVATE -static ${plain})
+endfunction()
 
 function(_chamber_tests target label)
   cmake_parse_arguments(PARSE_ARGV 2 arg "OPTIMISED" "TIMEOUT" "SOURCES;LINKS;MAIN")
@@ -150,6 +166,7 @@ function(chamber_folder name)
     endif()
     _chamber_tests(${name}_tests unit ${optimised} TIMEOUT ${unit_timeout} SOURCES ${tests}
       LINKS ${name} ${arg_TEST_LINKS} MAIN GTest::gmock_main)
+    add_dependencies(sanitized ${name}_tests)
   endif()
   if(itests)
     set(itest_main GTest::gmock_main)

@@ -1,4 +1,4 @@
-# Label "kind": they need Docker and the node image, which ci/kind-test sees to.
+# Label "kind": they need Docker and the node image, which ci/test provides.
 add_executable(chamber_on_kind_itests cluster_changes_itest.cc kind_cells_itest.cc own_services_itest.cc
   delivery_itest.cc gitops_itest.cc pod_faults_itest.cc rollouts_itest.cc team_components_itest.cc)
 target_link_libraries(chamber_on_kind_itests PRIVATE chamber_cli GTest::gmock_main)
@@ -11,7 +11,7 @@ gtest_discover_tests(chamber_on_kind_itests DISCOVERY_MODE PRE_TEST WORKING_DIRE
 # The only program in the image that those tests make.
 add_executable(chamber_test_service test_service.cc)
 target_link_libraries(chamber_test_service PRIVATE chamber_options)
-target_link_options(chamber_test_service PRIVATE -static)
+chamber_static_program(chamber_test_service)
 
 # Tests on a plain cluster that stands for staging (ci/staging).
 function(staging_test name module)

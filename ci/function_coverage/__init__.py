@@ -1,0 +1,1 @@
+"""Measures which functions the tests execute. See ci/README.md."""
