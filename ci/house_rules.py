@@ -11,6 +11,7 @@ import sys
 import component_names
 import layers
 import word_tables
+from suite import membership, parts
 
 LONGEST_FILE = 500
 MOST_FILES = 42  # directly in one folder
@@ -150,6 +151,7 @@ def main() -> None:
     paths = [pathlib.Path(name) for name in names if name and not KEPT.match(name) and pathlib.Path(name).is_file()]
     found = [mistake for path in paths if is_text(path) and path.name != "house_rules.py" for mistake in mistakes_in(path)]
     found += crowded_folders(paths)
+    found += membership.files_without_part(map(str, paths), parts.all_parts())
     tables = word_tables.known_tables()
     pages = [path for path in paths if path.suffix == ".md"]
     found += [mistake for page in pages for mistake in mistakes_in_page(page, tables)]

@@ -1,4 +1,5 @@
-# chamber's own long tests. The jobs run as root, because they start a Docker daemon and make a Debian root.
+# chamber's own long tests. All parts together exceed the six hours that a job may take, so each is a job of its own.
+# The jobs run as root, because they start a Docker daemon and make a Debian root.
 name: night
 on:
   schedule:
@@ -8,12 +9,33 @@ permissions:
   contents: read
 
 jobs:
-  tests:
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.parts.outputs.parts }}
     steps:
       - uses: actions/checkout@v6
+      # The gate reads what the shards of the release matrix left on the same machine, so those parts share a job.
+      - id: parts
+        run: |
+          parts=$(ci/test --parts | awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' |
+            jq -Rnc '[inputs] | map(select(test("=release-") | not)) + [map(select(test("=release-"))) | join(" ")]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
+
+  tests:
+    needs: plan
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        parts: ${{ fromJSON(needs.plan.outputs.parts) }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: sudo env CI=true ci/test --night
+      - run: sudo env CI=true ci/test ${{ matrix.parts }}

@@ -7,6 +7,7 @@ add_executable(chamber ${hot_objects} main/main.cc)
 target_compile_options(chamber PRIVATE $<$<CONFIG:Release>:-Og>)
 target_link_libraries(chamber PRIVATE chamber_cli)
 add_dependencies(chamber chamber_keep)  # beside it: what kind cells take into their containers
+add_dependencies(sanitized chamber)
 install(TARGETS chamber DESTINATION "${CHAMBER_LIBEXEC}")
 # The program writes its manual page itself.
 install(CODE "execute_process(COMMAND \"$<TARGET_FILE:chamber>\" manual
@@ -17,17 +18,12 @@ install(FILES "${completion}/chamber.bash" DESTINATION share/bash-completion/com
 install(FILES "${completion}/chamber.zsh" DESTINATION share/zsh/vendor-completions RENAME _chamber)
 install(FILES "${completion}/chamber.fish" DESTINATION share/fish/vendor_completions.d)
 
-# Two scenarios of each family whose servers need not be asked for, as users run them: each in a cell of its own, one at a time.
-# The matrix `catalogue` has all of them, healthy and broken. An inconclusive run exits with 4, which fails the test.
-function(scenario_tests label)
-  foreach(name IN LISTS ARGN)
-    add_test(NAME "scenario.${name}" COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")
-    set_tests_properties("scenario.${name}" PROPERTIES LABELS ${label} TIMEOUT 300 RUN_SERIAL ON)
-  endforeach()
-endfunction()
-scenario_tests(scenario vault-leader-killed postgres-primary-host-lost certificate-expires vault-restored-from-snapshot)
-scenario_tests(night unseal-with-wrong-shares audit-device-blocked kv-rotated-without-redeploy access-matrix
-  audit-log-rotated vault-rolled-back steady-state slow-raft-link vault-unseals-unattended postgres-killed-and-back)
+# The scenarios of the landing check, as users run them: each in a cell of its own, one at a time. The night set has all of them,
+# healthy and broken. An inconclusive run exits with 4, which fails the test.
+foreach(name vault-leader-killed postgres-primary-host-lost certificate-expires vault-restored-from-snapshot)
+  add_test(NAME "scenario.${name}" COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")
+  set_tests_properties("scenario.${name}" PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
+endforeach()
 # No scenario of the catalogue may pass a mutant of its history. It needs no cell.
 add_test(NAME selftest.mutants COMMAND chamber selftest --mutants)
 set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)

@@ -1,0 +1,1 @@
+"""The parts that ci/test runs. See ci/README.md."""

@@ -1,0 +1,24 @@
+"""The runs that the built-in scenarios need. They are read from the checkout, so that listing the parts needs no build."""
+
+import pathlib
+import re
+
+from .steps import ScenarioCase
+
+# A row of the table that `chamber list --markdown` writes; a unit test keeps it current.
+ROW = re.compile(r"^\| `([\w/-]+)` \|.*\| ([^|]+) \| [^|]+ \|$", re.MULTILINE)
+
+
+def substrates() -> dict[str, list[str]]:
+    """Where each scenario can run as it is written."""
+    return {name: where.split(", ") for name, where in ROW.findall(pathlib.Path("scenarios/README.md").read_text())}
+
+
+def cases() -> list[ScenarioCase]:
+    """Each scenario runs healthy on every substrate that it can use, and broken on the first of them."""
+    found = []
+    for name, where in substrates().items():
+        found += [ScenarioCase(name, substrate, "healthy") for substrate in where]
+        if re.search(r"^fails_when:", pathlib.Path(f"scenarios/{name}.yaml").read_text(), re.MULTILINE):
+            found.append(ScenarioCase(name, where[0], "broken"))
+    return found

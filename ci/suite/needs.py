@@ -1,0 +1,62 @@
+"""What a part needs before its tests can run. Each need is met once for each ci/test, and its products are cached."""
+
+import contextlib
+import dataclasses
+import os
+import subprocess
+from collections.abc import Callable
+
+CHAMBER = "build/release/bin/chamber"
+
+
+@dataclasses.dataclass(frozen=True)
+class Need:
+    name: str
+    # Raises CalledProcessError when it fails. What it adds to the stack is undone when ci/test ends.
+    meet: Callable[[contextlib.ExitStack], None]
+    # The machine may be unable to meet it. The part is then skipped instead of failed.
+    optional: bool = False
+
+
+def output(*command: str) -> str:
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+def commands(name: str, *lines: str) -> Need:
+    def meet(_: contextlib.ExitStack) -> None:
+        for line in lines:
+            subprocess.run(line.split(), check=True)
+    return Need(name, meet)
+
+
+def servers(names: str) -> Need:
+    return commands(f"Servers: {names}", f"{CHAMBER} servers get {names}")
+
+
+def build(preset: str) -> Need:
+    return commands(f"Build for {preset}", f"ci/build --preset {preset} sanitized")
+
+
+def stop_docker() -> None:
+    """Unless somebody else has begun to use it."""
+    if others := output("bash", "-c", 'eval "$(ci/docker env)" && docker ps --format {{.Names}}').split():
+        print(f"Docker keeps running, because it has these containers: {' '.join(others)}")
+    else:
+        subprocess.run(["ci/docker", "stop"], check=True)
+
+
+def start_docker_with_images(undo: contextlib.ExitStack) -> None:
+    subprocess.run(["ci/deps", "--kind"], check=True)
+    started = output("ci/docker")
+    print(started, flush=True)
+    if "with its data in" in started:  # a daemon that was there stays
+        undo.callback(stop_docker)
+    image = os.environ.get("NODE_IMAGE")
+    subprocess.run(["ci/images", *(["pull", image] if image else [])], check=True)
+
+
+PACKAGES = commands("Packages", "ci/deps --tests")
+BUILD = commands("Build", "ci/build")
+FUZZERS = commands("Build of the fuzzers", "ci/fuzz --build")
+SERVERS = commands("Servers", f"{CHAMBER} servers get", f"{CHAMBER} servers get pgbouncer redis")
+CLUSTER = Need("Docker and the node image", start_docker_with_images, optional=True)

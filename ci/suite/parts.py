@@ -1,0 +1,147 @@
+"""Every part, and the tests in it. The night set has all parts; the landing check and `--quick` have the first few."""
+
+import dataclasses
+import subprocess
+from collections.abc import Iterator
+
+from . import catalogue, needs
+from .needs import BUILD, CHAMBER, CLUSTER, PACKAGES, SERVERS, Need
+from .steps import Command, Ctest, Matrix, Scenarios, Share, Step, share_of
+
+# A part that takes longer at night fails, and has to be split. Meeting its needs does not count.
+LIMIT_MINUTES = 30
+
+QUICK = ("unit", "checks")
+LANDING = (*QUICK, "tidy-changed", "integration", "end-to-end", "kind-landing")
+
+# Scenarios that no part can run, and why.
+WITHOUT_PART = {
+    "delivery/certificate-renewed-after-outage": "it needs a platform with cert-manager, which `chamber servers get` lacks",
+    "delivery/injector-away": "it needs a platform with the Vault Agent injector, which `chamber servers get` lacks",
+}
+
+# Families of scenarios, and the number of parts that they are split into on `local` and on `kind`.
+FAMILIES = {
+    "failover": (("failover",), 3, 4),
+    "seal": (("seal",), 1, 1),
+    "rotation": (("rotation",), 1, 1),
+    "recovery": (("recovery",), 1, 1),
+    "deployment": (("deployment",), 1, 2),
+    "latency": (("latency", "observability"), 1, 1),
+    "security": (("security", "single-node", "phases"), 1, 1),
+    "defects": (("defects", "track-record"), 1, 1),
+    "delivery": (("delivery",), 0, 1),
+}
+
+# Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
+KIND_LANDING = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
+CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
+
+
+@dataclasses.dataclass(frozen=True)
+class Part:
+    name: str
+    about: str
+    needs: tuple[Need, ...]
+    steps: tuple[Step, ...]
+
+
+WITH_BUILD = (PACKAGES, BUILD)
+WITH_SERVERS = (*WITH_BUILD, SERVERS)
+WITH_CLUSTER = (*WITH_SERVERS, CLUSTER)
+
+
+def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
+    for number in range(1, count + 1):
+        yield name if count == 1 else f"{name}-{number}", (number, count)
+
+
+def landing_parts() -> Iterator[Part]:
+    yield Part("unit", "unit tests", WITH_BUILD, (Ctest("unit", 1700),))
+    yield Part("checks", "released promises, the manual's examples, the CI scripts, and lint without clang-tidy", WITH_BUILD, (
+        Command(f"ci/released/check {CHAMBER}"),
+        Command(f"ci/docs-test {CHAMBER}"),
+        Command("python3 -m unittest discover -s ci -p '*_test.py'", files=r"^ci/(suite/|function_coverage/)?\w+_test\.py$"),
+        Command("ci/debian/test"),
+        Command("ci/lint --quick"),
+        Command("python3 -m ci.suite.membership")))
+    yield Part("tidy-changed", "clang-tidy of the files that changed since the tree was clean", (PACKAGES,),
+               (Command("python3 ci/tidy.py --minutes 30 --changed"),))
+    yield Part("integration", "tests with real servers or namespaces", WITH_SERVERS, (Ctest("itest", 300),))
+    yield Part("end-to-end", "four scenarios, the short self-test, a team's CI, an installed copy and the Go programs",
+               WITH_SERVERS, (
+        Ctest("scenario", 6),
+        Command("ci/matrix-test"),
+        Command("ci/installed-test"),
+        Command("ci/go-tests", files=r"^fixtures/identity/standin/\w+_test\.go$")))
+    yield Part("kind-landing", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
+        Command("ci/images test", files=r"^fixtures/kind/images/.*_test\.(py|go)$"),
+        Ctest("kind", 9, only=KIND_LANDING)))
+
+
+def scenario_parts(substrate: str) -> Iterator[Part]:
+    for group, (families, on_local, on_kind) in FAMILIES.items():
+        cases = [case for case in catalogue.cases() if case.substrate == substrate and case.scenario.split("/")[0] in families]
+        names = sorted({case.scenario for case in cases})
+        for name, share in shares(f"{substrate}-{group}", on_kind if substrate == "kind" else on_local):
+            chosen = tuple(case for case in cases if case.scenario in share_of(names, share))
+            yield Part(name, f"{len(chosen)} runs of the scenarios in {', '.join(families)}",
+                       WITH_CLUSTER if substrate == "kind" else WITH_SERVERS, (Scenarios(chosen),))
+
+
+def server_parts() -> Iterator[Part]:
+    yield Part("integration-long", "the long tests with real servers",
+               (*WITH_SERVERS, needs.servers("opentofu mailpit prometheus alertmanager blackbox-exporter")), (Ctest("night", 11),))
+    yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
+    yield Part("track-record", "upstream bugs on affected and unaffected releases", WITH_SERVERS, (Matrix("track-record"),))
+    count = 5
+    for name, (number, _) in shares("release-matrix", count):
+        yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,
+                   (Command(f'ci/matrix-test --release {number}/{count} "$RESULTS/release-jobs"'),))
+    yield Part("release-gate", "the gate on those shards", WITH_SERVERS,
+               (Command(f'ci/matrix-test --release gate/{count} "$RESULTS/release-jobs"'),))
+
+
+def kubernetes_parts() -> Iterator[Part]:
+    def tests(only: str, minimum: int, share: Share = (1, 1)) -> Ctest:
+        return Ctest("kind", minimum, only=only, without=KIND_LANDING, share=share)
+
+    yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 11),))
+    yield Part("kind-platforms", "a team's own components and services", WITH_CLUSTER,
+               (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 11),))
+    yield Part("kind-controllers", "External Secrets, Flux and the ingress", (*WITH_SERVERS, CONTROLLERS, CLUSTER),
+               (tests(r"^(SecretDelivery|FluxAtNight|IngressAtNight)\.", 4),))
+    yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
+    yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
+    yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,
+               (tests("^MatrixJob$", 1), Command("python3 -m unittest ci.staging.selfcheck")))
+    yield Part("attach-scenarios", "scenarios on a running platform", WITH_CLUSTER, (tests(r"^Attach\.Scenarios$", 1),))
+    yield Part("attach-safety", "refusals and stop conditions", WITH_CLUSTER, (tests(r"^Attach\.RefusalsAndStops$", 1),))
+    yield Part("attach-kills", "attached runs that are killed", WITH_CLUSTER, (tests(r"^Attach\.Kills$", 1),))
+
+
+def fuzzers() -> list[str]:
+    return subprocess.run(["git", "ls-files", "*_fuzz.cc"], check=True, capture_output=True, text=True).stdout.split()
+
+
+def code_parts() -> Iterator[Part]:
+    for preset, about in (("asan", "ASan and UBSan"), ("tsan", "TSan")):
+        yield Part(preset, f"all unit tests and one scenario with {about}", (*WITH_SERVERS, needs.build(preset)), (
+            # These tests cap the address space far below what a sanitizer reserves. The part `unit` runs them.
+            Ctest("unit", 1700, without=r"^LoadAnyDeathTest\.", preset=preset),
+            Ctest("scenario", 1, only=r"^scenario\.vault-leader-killed$", preset=preset)))
+    for name, share in shares("fuzz", 2):
+        chosen = share_of(fuzzers(), share)
+        yield Part(name, f"{len(chosen)} fuzzers, a minute each", (PACKAGES, needs.FUZZERS),
+                   tuple(Command(f"ci/fuzz {fuzzer}") for fuzzer in chosen))
+    for name, (number, count) in shares("analyzer", 4):
+        yield Part(name, "clang-tidy with the static analyzer, on a share of all files", (PACKAGES,),
+                   (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
+    yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
+    for toolchain in ("debian13", "gcc13", "clang"):
+        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (), (Command(f"ci/toolchains {toolchain}"),))
+
+
+def all_parts() -> list[Part]:
+    return [*landing_parts(), *scenario_parts("local"), *server_parts(), *code_parts(), *kubernetes_parts(),
+            *scenario_parts("kind")]

@@ -1,0 +1,133 @@
+"""ci/test in a small repository, with parts that are shell commands and tests of the real ctest."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+CI = pathlib.Path(__file__).resolve().parent.parent
+
+PARTS = """
+from .needs import Need, commands
+from .steps import Command, Ctest
+import collections
+Part = collections.namedtuple("Part", "name about needs steps")
+LIMIT_MINUTES, QUICK, LANDING, WITHOUT_PART = {limit}, ("one",), ("one",), {{}}
+def all_parts():
+    return [{parts}]
+"""
+TESTS = """
+cmake_minimum_required(VERSION 3.24)
+project(small NONE)
+enable_testing()
+add_test(NAME other COMMAND false)
+add_test(NAME passes COMMAND true)
+add_test(NAME "second try" COMMAND sh -c "test -e tried || ! touch tried")
+add_test(NAME skips COMMAND sh -c "exit 77")
+add_test(NAME missing COMMAND no-such-program)
+set_tests_properties(passes "second try" skips missing PROPERTIES LABELS itest SKIP_RETURN_CODE 77)
+"""
+
+
+def part(name, step, needs=""):
+    return f"Part({name!r}, 'about', [{needs}], [{step}])"
+
+
+def noting(name, then="true"):
+    return part(name, f"Command('echo {name} >>../ran; {then}')")
+
+
+class Runner(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.root = self.folder / "checkout"
+        for package in ("suite", "function_coverage"):
+            shutil.copytree(CI / package, self.root / "ci" / package)
+        shutil.copy(CI / "test", self.root / "ci")
+        (self.root / ".gitignore").write_text("build\n__pycache__\n")
+        self.git("init")
+
+    def git(self, *arguments):
+        subprocess.run(["git", "-c", "user.name=t", "-c", "user.email=t@example.test", *arguments], cwd=self.root, check=True,
+                       capture_output=True)
+
+    def define(self, *parts, limit=30):
+        (self.root / "ci/suite/parts.py").write_text(PARTS.format(parts=", ".join(parts), limit=limit))
+        self.git("add", ".")
+        self.git("commit", "--allow-empty", "-m", "Define parts")
+
+    def call(self, *arguments):
+        done = subprocess.run([self.root / "ci/test", *arguments], capture_output=True, text=True,
+                              env={**os.environ, "CHAMBER_CACHE": str(self.folder / "cache"), "CI": "true"})
+        self.said = done.stdout + done.stderr
+        return done.returncode, (done.stdout or done.stderr).splitlines()[-1]
+
+    def ran(self):
+        names = (self.folder / "ran").read_text().split()
+        (self.folder / "ran").write_text("")
+        return names
+
+    def test_the_night_resumes_with_the_part_that_was_interrupted(self):
+        self.define(noting("one"), noting("two", "test -e ../stopped || { touch ../stopped; kill -KILL $PPID; }"), noting("three"))
+        self.assertEqual(self.call("--night")[0], -9)
+        self.assertEqual(self.ran(), ["one", "two"])
+        self.assertEqual(self.call("--night"), (0, "3 passed, 0 failed, 0 skipped"))
+        self.assertEqual(self.ran(), ["two", "three"])
+
+    def test_another_commit_or_an_edit_starts_again(self):
+        self.define(noting("one"))
+        self.call("--night")
+        self.define(noting("one"))
+        self.call("--night")
+        (self.root / "new-file").write_text("a")
+        self.call("--night")
+        (self.root / "new-file").write_text("b")
+        self.call("--night")
+        self.assertEqual(self.ran(), ["one"] * 4)
+
+    def test_a_failure_stays_until_its_part_is_asked_for_and_is_then_still_listed(self):
+        self.define(noting("one", "test -e ../tried || ! touch ../tried"))
+        for _ in range(2):
+            self.assertEqual(self.call("--night"), (1, "0 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.call("--part", "one"), (0, "1 passed, 0 failed, 0 skipped"))
+        self.call("--parts")
+        self.assertIn("earlier runs that failed: 1", self.said)
+
+    def test_the_landing_check_never_reuses_a_result(self):
+        self.define(noting("one"), noting("two"))
+        for arguments in (["--night"], [], []):
+            self.call(*arguments)
+        self.assertEqual(self.ran(), ["one", "two", "one", "one"])
+
+    def test_a_part_that_is_too_long_fails_at_night(self):
+        self.define(noting("one"), limit=0)
+        self.assertEqual(self.call("--night"), (1, "1 passed, 1 failed, 0 skipped"))
+        self.assertEqual(self.call()[0], 0)
+
+    def test_a_part_whose_needs_fail_is_tried_again(self):
+        self.define(part("one", "Command('true')", "commands('Tool', 'test -e ../tool')"))
+        self.assertEqual(self.call("--night"), (1, "0 passed, 1 failed, 0 skipped"))
+        (self.folder / "tool").touch()
+        self.assertEqual(self.call("--night"), (0, "1 passed, 0 failed, 0 skipped"))
+
+    def test_an_unknown_part_is_refused(self):
+        self.define(noting("one"))
+        self.assertEqual(self.call("--part", "none")[0], 2)
+
+    def configure(self):
+        (self.root / "CMakeLists.txt").write_text(TESTS)
+        subprocess.run(["cmake", "-B", "build/release"], cwd=self.root, check=True, capture_output=True)
+
+    def test_ctest_runs_the_chosen_tests_and_a_missing_program_is_no_skip(self):
+        self.configure()
+        self.define(part("one", "Ctest('itest', 4)"))
+        self.assertEqual(self.call(), (1, "2 passed, 1 failed, 1 skipped"))
+        self.assertIn("release-itest: second try: needed its second try", self.said)
+
+    def test_too_few_tests_fail(self):
+        self.configure()
+        for step in ("Ctest('itest', 2, only='passes')", "Ctest('kind', 1)"):
+            self.define(part("one", step))
+            self.assertEqual(self.call(), (1, "0 passed, 1 failed, 0 skipped"))

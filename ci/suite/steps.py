@@ -1,0 +1,166 @@
+"""The kinds of steps that a part consists of. Each runs some tests and returns their results."""
+
+import dataclasses
+import functools
+import json
+import os
+import pathlib
+import re
+import subprocess
+import time
+import xml.etree.ElementTree
+from collections.abc import Sequence
+from typing import TypeVar
+
+from .needs import CHAMBER
+from .results import Result, Status
+
+T = TypeVar("T")
+Share = tuple[int, int]  # (2, 5) is the second of five
+
+
+def share_of(items: Sequence[T], share: Share) -> list[T]:
+    return list(items[share[0] - 1::share[1]])
+
+
+def file_name(text: str) -> str:
+    return re.sub(r"\W+", "-", text).strip("-")
+
+
+@dataclasses.dataclass(frozen=True)
+class Command:
+    """Counts as one test, which passes with exit code 0."""
+    line: str
+    # Regular expression for the test files that it runs, besides those that `line` names.
+    files: str = ""
+
+    def run(self, _: pathlib.Path) -> list[Result]:
+        start = time.monotonic()
+        code = subprocess.run(["bash", "-c", self.line], check=False).returncode
+        return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else "")]
+
+
+@dataclasses.dataclass(frozen=True)
+class CtestCase:
+    number: int
+    name: str
+    label: str
+
+
+@functools.cache
+def ctest_cases(preset: str) -> list[CtestCase]:
+    listed = subprocess.run(["ctest", "--test-dir", f"build/{preset}", "--show-only=json-v1"], check=True, stdout=subprocess.PIPE)
+    cases = []
+    for number, test in enumerate(json.loads(listed.stdout)["tests"], 1):
+        labels = [one["value"][0] for one in test.get("properties", []) if one["name"] == "LABELS"]
+        cases.append(CtestCase(number, test["name"], labels[0] if labels else ""))
+    return cases
+
+
+def status_of(case: xml.etree.ElementTree.Element) -> Status:
+    status = case.get("status")
+    if status in ("run", "fail"):
+        return "passed" if status == "run" else "failed"
+    # A program that is missing or can't start is "not run" too: that is no skip.
+    skipped = case.find("skipped")
+    message = "" if skipped is None else skipped.get("message", "")
+    return "skipped" if status == "disabled" or message.startswith("SKIP_") else "failed"
+
+
+@dataclasses.dataclass(frozen=True)
+class Ctest:
+    """The tests with one ctest label whose names match `only` and not `without`."""
+    label: str
+    # The least number of tests that must be found. It catches tests that are no longer built.
+    minimum: int
+    only: str = ""
+    without: str = "^$"
+    share: Share = (1, 1)
+    preset: str = "release"
+
+    def chosen(self, cases: list[CtestCase]) -> list[CtestCase]:
+        return share_of([case for case in cases if case.label == self.label and re.search(self.only, case.name)
+                         and not re.search(self.without, case.name)], self.share)
+
+    def command(self, chosen: list[CtestCase], junit: pathlib.Path) -> list[str]:
+        command = ["ctest", "--test-dir", f"build/{self.preset}", "--output-on-failure", "--output-junit", str(junit.resolve()),
+                   "-I", ",".join(["0,0,0", *(str(case.number) for case in chosen)])]
+        if self.label == "unit":
+            command += ["-j", str(os.cpu_count())]
+        elif self.preset == "release":
+            # A busy machine can starve a server, so each has a second try. A sanitizer's finding gets none.
+            command += ["--repeat", "until-pass:2"]
+        # GCC 12's sanitizers cannot run with the address randomisation of kernels from 6.6 on.
+        return command if self.preset == "release" else ["setarch", "-R", *command]
+
+    def run(self, folder: pathlib.Path) -> list[Result]:
+        chosen = self.chosen(ctest_cases(self.preset))
+        title = f"{self.preset}-{self.label}"
+        if len(chosen) < self.minimum:
+            return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
+        junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
+        junit.unlink(missing_ok=True)
+        subprocess.run(["bash", "-c", '"$@" | tee "$0"', log, *self.command(chosen, junit)], check=True)
+        # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
+        failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
+        results = []
+        for case in xml.etree.ElementTree.parse(junit).iter("testcase") if junit.exists() else ():
+            name, status = case.get("name", ""), status_of(case)
+            remark = "needed its second try" if status == "passed" and name in failed_once else ""
+            results.append(Result(status, f"{title}: {name}", float(case.get("time", 0)), remark))
+        if len(results) != len(chosen):
+            results.append(Result("failed", title, remark=f"ctest reported {len(results)} of {len(chosen)} tests"))
+        return results
+
+
+@dataclasses.dataclass(frozen=True)
+class ScenarioCase:
+    scenario: str  # with its family
+    substrate: str
+    system: str  # "healthy" or "broken"
+
+
+@dataclasses.dataclass(frozen=True)
+class Matrix:
+    """A built-in matrix. Each case is a test."""
+    matrix: str
+
+    def run(self, folder: pathlib.Path) -> list[Result]:
+        # A case whose servers are missing is reported as not run, with the reason.
+        subprocess.run([CHAMBER, "servers", "get", "--for", self.matrix], check=False)
+        out = folder / file_name(pathlib.Path(self.matrix).stem)
+        code = subprocess.run([CHAMBER, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", out],
+                              check=False).returncode
+        if not (out / "result.json").exists():
+            return [Result("failed", f"matrix {self.matrix}", remark=f"exit code {code} without a result")]
+        results = []
+        for case in json.loads((out / "result.json").read_text())["cells"]:
+            # A known defect is a fault of the server that the scenario declares, and chamber was right to find it.
+            status: Status = "passed" if case["status"] in ("passed", "known defect") else "failed"
+            remark = "" if case["status"] == "passed" else f"{case['status']}: {case['why']}"
+            results.append(Result(status, case["id"], sum(attempt["seconds"] for attempt in case["attempts"]), remark))
+        return results
+
+
+@dataclasses.dataclass(frozen=True)
+class Scenarios:
+    """Built-in scenarios as they are written, each in a new cell."""
+    cases: tuple[ScenarioCase, ...]
+
+    def run(self, folder: pathlib.Path) -> list[Result]:
+        results = []
+        for substrate, system in dict.fromkeys((case.substrate, case.system) for case in self.cases):
+            names = [case.scenario for case in self.cases if (case.substrate, case.system) == (substrate, system)]
+            axes = {"environment": ["as-written"], "configuration": ["minimal"], "substrate": [substrate], "system": [system],
+                    "scenario": names}
+            file = folder / f"{substrate}-{system}.yaml"
+            file.write_text(json.dumps({"name": file.stem, "about": "Built-in scenarios as they are written.", "axes": axes}))
+            ran = Matrix(str(file)).run(folder)
+            # A matrix leaves out the combinations that it finds senseless.
+            if len(ran) != len(names):
+                ran.append(Result("failed", file.stem, remark=f"the matrix has {len(ran)} cases for {len(names)} scenarios"))
+            results += ran
+        return results
+
+
+Step = Command | Ctest | Matrix | Scenarios
