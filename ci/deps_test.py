@@ -16,7 +16,7 @@ FAKE_TOOLS = {
     "apt-get": 'echo "$*" >>"$MACHINE/apt-calls"\n'
                'case "$*" in *update) cat "$MACHINE/archive" >"$MACHINE/lists" ;; *) exit "${APT_EXIT:-0}" ;; esac',
 }
-UBUNTU_24_04 = ("clang-14", "clang-format-14")
+UBUNTU_24_04 = ("clang-14", "clang-format-14", "libclang-rt-14-dev", "lld-14", "llvm-14")
 DEBIAN_12 = (*UBUNTU_24_04, "clang-tidy-22")
 DEBIAN_13 = ("docker-cli",)
 DOCKER_PACKAGES = {"docker.io", "docker-cli"}
@@ -96,10 +96,11 @@ class Docker(Machine):
 
 class Distributions(Machine):
     def test_the_pinned_clang_tools_are_taken_where_they_exist(self):
+        unversioned = {"clang", "clang-format", "clang-tidy", "libclang-rt-dev", "lld", "llvm"}
         for archive, expected in ((DEBIAN_12, set(DEBIAN_12)), (UBUNTU_24_04, {*UBUNTU_24_04, "clang-tidy"}),
-                                  (DEBIAN_13, {"clang", "clang-format", "clang-tidy"})):
+                                  (DEBIAN_13, unversioned)):
             self.machine(archive)
-            self.assertEqual({p for p in self.installs("--tests") if "clang" in p}, expected)
+            self.assertEqual({p for p in self.installs("--tests") if "clang" in p or p.startswith(("lld", "llvm"))}, expected)
 
     def test_toolchains_adds_debootstrap_and_its_keys(self):
         self.machine()
