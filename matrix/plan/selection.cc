@@ -99,7 +99,7 @@ std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
 Pattern resolve(const Selector& selector, const std::vector<Axis>& axes, Mistakes& mistakes) {
   Pattern pattern{std::vector<std::vector<bool>>(axes.size())};
   for (const auto& [name, wanted] : selector.values) {
-    const auto axis = std::find_if(axes.begin(), axes.end(), [&](const Axis& one) { return one.name == name; });
+    const auto axis = std::ranges::find(axes, name, &Axis::name);
     if (axis == axes.end()) {
       mistakes.add(selector.source, fmt::format("this matrix has no axis {}; name it under `axes`", name));
       continue;

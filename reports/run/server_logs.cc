@@ -7,6 +7,7 @@
 #include <array>
 #include <cmath>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <optional>
 
@@ -87,7 +88,7 @@ LogFile read_log(std::istream& text, const std::string& source, const LogPeriod&
       file.lines.push_back({at - period.origin, source, std::move(shown), reads_as_warning(line)});
     }
   }
-  std::ranges::stable_partition(file.lines, &ServerLogs::Line::is_warning);
+  std::stable_partition(file.lines.begin(), file.lines.end(), std::mem_fn(&ServerLogs::Line::is_warning));
   file.lacks_stamps = any_text && !any_stamp;
   return file;
 }
