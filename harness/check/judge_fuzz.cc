@@ -3,6 +3,9 @@
 //
 // A mutation of the binary format would nearly always break a checksum and be refused: most of them are mended, as one
 // who makes a hostile file would.
+// Prefixes: "\0\0" "\1\0" "\2\0" "\3\0" "\4\0" "\5\0" "\6\0" "\7\0" "\x8\0" "\x9\0" "\xa\0" "\xb\0" "\0\1"
+// Seeds: ci/released/*/run/history.bin
+// Literals: harness/history/text/jsonl_test.cc
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,6 @@
 // Any bytes: as a document, as an override, and as every quantity. What reads must write and read back the same.
+// Seed: "name: a\nduration: 1m30s\nrate: 5/s\nshare: 9.5%\nsize: 4KiB\nnumber: 1e3\ncount: -1\nflags: {a: true}"
+// Seed: "list[0].a=[b, &c d, *c]"
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>

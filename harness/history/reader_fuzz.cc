@@ -1,4 +1,5 @@
 // Any bytes give an error or a history that can be used and saved: never a crash.
+// Seeds: ci/released/*/run/history.bin ci/released/*/matrix/cells/*/1/history.bin
 #include <cstddef>
 #include <cstdint>
 #include <span>

@@ -1,4 +1,6 @@
 // Whatever a pod sends, and in whatever pieces it comes, the parser neither crashes nor disagrees with itself.
+// Prefixes: "\3"
+// Seed: "{\"is\":\"file\",\"path\":\"a/../b\",\"size\":2}\nab{\"is\":\"alive\",\"size\":0}\n"
 #include <cstdint>
 #include <cstdlib>
 

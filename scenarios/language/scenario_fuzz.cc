@@ -1,4 +1,5 @@
 // Any bytes as a scenario, as a stack override, and as a saved plan: a value or an error with a message.
+// Seeds: scenarios/*/*.yaml ci/released/*/run/plan.json
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>

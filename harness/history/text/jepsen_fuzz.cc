@@ -1,4 +1,5 @@
 // Any text, as EDN or JSON, gives an error with its place, or a history that can be exported.
+// Prefixes: "\0" "\1"
 #include <cstddef>
 #include <cstdint>
 #include <sstream>

@@ -1,4 +1,5 @@
 // Whatever a server sends, and in whatever pieces it comes, the parser neither crashes nor disagrees with itself.
+// Prefixes: "\0\3" "\1\0"
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
