@@ -1,0 +1,52 @@
+// A matrix, environments, a saved plan or a saved result is refused with a message, or read. What is saved can be
+// written and read again.
+// Seeds: matrix/*.yaml ci/released/*/matrix/*.json
+#include <cstddef>
+#include <cstdint>
+
+#include "harness/base/fuzzing.h"
+#include "matrix/environment.h"
+#include "matrix/matrix.h"
+#include "matrix/plan/plan.h"
+#include "matrix/result.h"
+
+namespace chamber::matrix {
+namespace {
+
+using fuzzing::accepted;
+using fuzzing::require;
+
+void check_written_files(std::string_view text) {
+  accepted(read_matrix(text, "fuzz.yaml"));
+  accepted(read_environments(text, "fuzz.yaml"));
+}
+
+void check_saved_files(std::string_view text) {
+  const auto json = nlohmann::json::parse(text, nullptr, false);
+  if (const auto plan = plan_from_json(text, "fuzz.json"); accepted(plan)) {
+    require(plan_from_json(to_json(*plan).dump(), "again.json").ok());
+  }
+  if (const auto attempt = attempt_from_json(json, "fuzz.json"); accepted(attempt)) {
+    require(attempt_from_json(to_json(*attempt), "again.json").ok());
+  }
+  if (const auto result = matrix_result_from_json(json, "fuzz.json"); accepted(result)) {
+    require(matrix_result_from_json(to_json(*result), "again.json").ok());
+  }
+}
+
+void check_pattern(std::string_view text) {
+  const std::string_view pattern = text.substr(0, 100);
+  require(fits_pattern(pattern, pattern));
+  static_cast<void>(fits_pattern(pattern, "production.minimal.local.complete.vault-leader-killed"));
+}
+
+}  // namespace
+}  // namespace chamber::matrix
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string_view text = chamber::fuzzing::as_text(data, size);
+  chamber::matrix::check_written_files(text);
+  chamber::matrix::check_saved_files(text);
+  chamber::matrix::check_pattern(text);
+  return 0;
+}
