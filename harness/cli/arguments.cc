@@ -352,23 +352,7 @@ void add_init_command(CLI::App& app, Arguments& a) {
       ->excludes(from);
 }
 
-}  // namespace
-
-void add_commands(CLI::App& app, Arguments& a) {
-  app.name("chamber");
-  app.description("chamber injects faults into an identity and secrets platform and checks that it survives");
-  app.set_version_flag("--version", fmt::format("chamber {}", version()), "Print the version");
-  app.add_flag("--json", a.common.json, "Print JSON on standard output");
-  app.add_option("--results", a.common.results, "The results store: a directory, postgresql://… or none")
-      ->type_name("TEXT");
-  app.add_option("--release", a.common.release, "The release under test, recorded with the results, such as v2.3")
-      ->type_name("TEXT");
-  app.add_option("--server", a.servers, "Use this server binary instead of searching for one")->type_name("NAME=PATH");
-  app.add_option("--runs", a.common.runs, "The directory for runs and cells")
-      ->type_name("FOLDER")
-      ->default_val(runs_root());
-  app.require_subcommand(1);
-  app.fallthrough();
+void add_run_command(CLI::App& app, Arguments& a) {
   CLI::App* const run = app.add_subcommand("run", "Run a scenario in a new cell (an isolated copy of the platform)");
   run->add_option("scenario", a.run.scenario, "A scenario name, family/name or file; see `chamber list`")
       ->type_name("SCENARIO")
@@ -392,12 +376,9 @@ void add_commands(CLI::App& app, Arguments& a) {
                 "With an attach file: list the pods and the faults without running anything")
       ->excludes("--in");
   add_verbose(run, a);
-  add_chaos_commands(app, a);
-  add_change_command(app, a);
-  add_attach_commands(app, a);
-  add_cell_commands(app, a);
-  add_matrix_commands(app, a);
-  add_results_commands(app, a);
+}
+
+void add_selftest_command(CLI::App& app, Arguments& a) {
   CLI::App* const selftest =
       app.add_subcommand("selftest", "Run deliberately broken systems and verify that the checks catch them");
   selftest
@@ -417,6 +398,33 @@ void add_commands(CLI::App& app, Arguments& a) {
   selftest->add_option("--jobs", a.selftest.jobs, "The number of parallel cells")->check(CLI::Range(1, 16));
   selftest->add_option("--out", a.selftest.out, "Keep the runs that went wrong in this directory")->type_name("FOLDER");
   for (const char* const other : {"--list", "--breakages", "--quick", "--healthy", "--out"}) mutants->excludes(other);
+}
+
+}  // namespace
+
+void add_commands(CLI::App& app, Arguments& a) {
+  app.name("chamber");
+  app.description("chamber injects faults into an identity and secrets platform and checks that it survives");
+  app.set_version_flag("--version", fmt::format("chamber {}", version()), "Print the version");
+  app.add_flag("--json", a.common.json, "Print JSON on standard output");
+  app.add_option("--results", a.common.results, "The results store: a directory, postgresql://… or none")
+      ->type_name("TEXT");
+  app.add_option("--release", a.common.release, "The release under test, recorded with the results, such as v2.3")
+      ->type_name("TEXT");
+  app.add_option("--server", a.servers, "Use this server binary instead of searching for one")->type_name("NAME=PATH");
+  app.add_option("--runs", a.common.runs, "The directory for runs and cells")
+      ->type_name("FOLDER")
+      ->default_val(runs_root());
+  app.require_subcommand(1);
+  app.fallthrough();
+  add_run_command(app, a);
+  add_chaos_commands(app, a);
+  add_change_command(app, a);
+  add_attach_commands(app, a);
+  add_cell_commands(app, a);
+  add_matrix_commands(app, a);
+  add_results_commands(app, a);
+  add_selftest_command(app, a);
   add_doctor_command(app, a);
   CLI::App* const servers = app.add_subcommand("servers", "List the server binaries that cells use");
   CLI::App* const get = servers->add_subcommand("get", "Download or build server binaries");

@@ -207,7 +207,7 @@ void answer_read(fuse_req_t request, fuse_ino_t inode, std::size_t size, off_t o
   const std::vector<std::uint64_t> wrong = at.volume.wrong_bytes(inode, static_cast<std::uint64_t>(offset), size);
   if (!wrong.empty()) {
     std::string bytes;
-    for (const auto& part : *parts) bytes.append(std::bit_cast<const char*>(part.data()), part.size());
+    for (const auto& part : *parts) bytes.append(reinterpret_cast<const char*>(part.data()), part.size());
     for (const std::uint64_t place : wrong) bytes.at(place - static_cast<std::uint64_t>(offset)) ^= 1;
     fuse_reply_buf(request, bytes.data(), bytes.size());
     return;

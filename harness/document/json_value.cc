@@ -1,5 +1,7 @@
 #include "harness/document/json_value.h"
 
+#include <fmt/format.h>
+
 namespace chamber::document {
 
 Node node_of(const nlohmann::json& value, const std::string& path) {
@@ -8,7 +10,7 @@ Node node_of(const nlohmann::json& value, const std::string& path) {
   if (value.is_object()) {
     node.kind = Node::Kind::kMap;
     for (const auto& [key, child] : value.items()) {
-      const std::string way = path.empty() ? key : path + "." + key;
+      const std::string way = path.empty() ? key : fmt::format("{}.{}", path, key);
       node.entries.push_back({key, Source::said(way), node_of(child, way)});
     }
   } else if (value.is_array()) {

@@ -56,6 +56,9 @@ enum class Progress { kBlocked, kMore, kBroken };
 class Forwarder::Loop {
  public:
   static Result<std::unique_ptr<Loop>> start();
+  Loop() = default;
+  Loop(const Loop&) = delete;
+  Loop& operator=(const Loop&) = delete;
   ~Loop();
 
   // Runs `task` in the loop's thread and waits for it.

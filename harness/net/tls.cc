@@ -128,6 +128,7 @@ Result<openssl::SslPtr> TlsContext::State::begin(int fd) {
   openssl::SslPtr ssl(SSL_new(context.get()));
   BIO* bio = ssl ? BIO_new(socket_method()) : nullptr;
   if (!bio) return openssl::failure("beginning TLS");
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): the pointer only carries the descriptor
   BIO_set_data(bio, reinterpret_cast<void*>(static_cast<std::intptr_t>(fd)));
   BIO_set_init(bio, 1);
   SSL_set_bio(ssl.get(), bio, bio);

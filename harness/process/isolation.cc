@@ -1,6 +1,7 @@
 #include "harness/process/isolation.h"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <linux/capability.h>
 #include <net/if.h>
 #include <sched.h>
@@ -352,7 +353,7 @@ Result<Process> start_isolated(const IsolationOptions& options) {
 
 Result<void> write_hosts(const std::vector<std::pair<std::string, std::string>>& address_and_name) {
   std::string text = "127.0.0.1 localhost\n";
-  for (const auto& [address, name] : address_and_name) text += address + " " + name + "\n";
+  for (const auto& [address, name] : address_and_name) text += fmt::format("{} {}\n", address, name);
   return write_text("/etc/hosts", text);
 }
 

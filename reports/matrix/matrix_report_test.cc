@@ -1,5 +1,6 @@
 #include "reports/matrix/matrix_report.h"
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -168,7 +169,7 @@ void expect_described(const nlohmann::json& value, const nlohmann::json& schema,
   if (value.is_object() && schema.contains("properties")) {
     for (const auto& [key, child] : value.items()) {
       ASSERT_TRUE(schema["properties"].contains(key)) << path << "/" << key << " is not in the schema";
-      expect_described(child, schema["properties"][key], root, path + "/" + key);
+      expect_described(child, schema["properties"][key], root, fmt::format("{}/{}", path, key));
     }
     for (const auto& key : schema.value("required", nlohmann::json::array())) {
       EXPECT_TRUE(value.contains(key)) << path << "/" << key;

@@ -93,9 +93,8 @@ Result<Answer> Store::show(const std::string& run) const {
     const std::string& value = found.front()[i].value();
     if (!value.empty()) answer.rows.push_back({kNames.at(i), value, nullptr});
   }
-  const auto figures =
-      CHAMBER_TRY(database_->run("SELECT name, value, unit, budget FROM chamber_figures WHERE run = $1 ORDER BY name",
-                                 {found.front()[0].value()}));
+  const auto figures = CHAMBER_TRY(database_->run(
+      "SELECT name, value, unit, budget FROM chamber_figures WHERE run = $1 ORDER BY name", {found.front()[0]}));
   for (const Row& row : figures) {
     answer.rows.push_back({*row[0], quantity_text(std::stod(*row[1]), *row[2]),
                            row[3] ? json(quantity_text(std::stod(*row[3]), *row[2])) : json(nullptr)});

@@ -1,5 +1,7 @@
 #include "reports/results/store.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -104,7 +106,7 @@ Result<std::vector<Store::Mark>> Store::marks(const Filter& filter) const {
     const auto earliest = std::min_element(versions.begin(), versions.end(),
                                            [](const auto& a, const auto& b) { return a.second < b.second; });
     for (const auto& [version, since] : versions) {
-      if (version != earliest->first) marks.push_back({since, component + " " + version});
+      if (version != earliest->first) marks.push_back({since, fmt::format("{} {}", component, version)});
     }
   }
   std::stable_sort(marks.begin(), marks.end(), [](const Mark& a, const Mark& b) { return a.day < b.day; });

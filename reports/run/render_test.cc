@@ -1,5 +1,6 @@
 #include "reports/run/render.h"
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -85,7 +86,7 @@ TEST(Html, AVerdictAloneIsAPageThatShowsTheDrawingAndTrustsNoText) {
 TEST(Table, AVerdictAloneHasAllItsEvidence) {
   CheckResult result = test_violation();
   result.evidence.assign(20, "a line");
-  result.evidence.push_back("the last line");
+  result.evidence.emplace_back("the last line");
   const Verdict verdict = Verdict::of({result});
   EXPECT_THAT(verdict_lines(verdict, {.evidence_lines = SIZE_MAX}), HasSubstr("the last line"));
   EXPECT_THAT(verdict_lines(verdict), AllOf(Not(HasSubstr("the last line")), HasSubstr("and 15 more")));
@@ -380,11 +381,11 @@ void expect_valid(const Json& schema, const Json& value, const Json& root, const
   }
   for (const auto& [key, item] : value.items()) {
     if (schema.contains("properties") && schema["properties"].contains(key)) {
-      expect_valid(schema["properties"][key], item, root, path + "." + key);
+      expect_valid(schema["properties"][key], item, root, fmt::format("{}.{}", path, key));
     } else if (schema.contains("additionalProperties")) {
       const Json& rest = schema["additionalProperties"];
       EXPECT_FALSE(rest == Json(false)) << path << "." << key << " is not in the schema";
-      if (rest.is_object()) expect_valid(rest, item, root, path + "." + key);
+      if (rest.is_object()) expect_valid(rest, item, root, fmt::format("{}.{}", path, key));
     }
   }
 }

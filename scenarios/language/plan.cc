@@ -1,5 +1,6 @@
 #include "scenarios/language/plan.h"
 
+#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <map>
@@ -169,7 +170,7 @@ struct Writer {
 
 template <typename P, typename Visit>
 void visit_parameters(P& parameters, const std::string& path, const Visit& visit) {
-  for (auto& [name, value] : parameters.all()) visit(path + "." + name, value);
+  for (auto& [name, value] : parameters.all()) visit(fmt::format("{}.{}", path, name), value);
 }
 
 // Calls visit(path, located) for every value of a plan that has a place of its own, in the order of reading. The one

@@ -13,7 +13,6 @@
 namespace chamber {
 namespace {
 
-using testing::AnyOf;
 using testing::Contains;
 using testing::HasSubstr;
 

@@ -1,4 +1,5 @@
 // The other models of check_linearizable(), each against its twin.
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -171,7 +172,7 @@ TEST(KvModel, AgreesWithBruteForceOnWhatTextsTell) {
         operation.value = number(text);
         if (operation.outcome == Outcome::kUnknown && random.chance(0.2)) operation.outcome = Outcome::kFail;
         const bool happens = operation.outcome == Outcome::kOk || random.chance(0.5);
-        if (happens) state = operation.function == Function::kWrite ? text : state + text;
+        if (happens) state = operation.function == Function::kWrite ? text : fmt::format("{}{}", state, text);
         earlier.push_back(state);
       });
       history.texts = texts;

@@ -39,7 +39,7 @@ struct Server::State {
   void serve(Stream& stream);
   // One request and its response; false when the connection ends.
   Result<bool> serve_one(Stream& stream, std::string& pending);
-  Result<std::optional<Request>> read_request(Stream& stream, std::string& pending, bool& keep_alive);
+  Result<std::optional<Request>> read_request(Stream& stream, std::string& pending, bool& keep_alive) const;
   void reap_finished();
   void shut_down_connections();
 
@@ -106,7 +106,8 @@ void Server::State::serve(Stream& stream) {
   }
 }
 
-Result<std::optional<Request>> Server::State::read_request(Stream& stream, std::string& pending, bool& keep_alive) {
+Result<std::optional<Request>> Server::State::read_request(Stream& stream, std::string& pending,
+                                                           bool& keep_alive) const {
   MessageParser parser = MessageParser::for_request(options.limits);
   const Deadline deadline = Deadline::in(options.idle_longest);
   std::array<char, 16 * 1024> buffer;

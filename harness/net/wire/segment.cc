@@ -22,7 +22,7 @@ std::optional<SuperFrame> SuperFrame::parse(ConstBytes frame) {
   if (frame.size() < kIpAt + 20 || ether_type(frame) != kEtherTypeIpv4) return std::nullopt;
   const OffloadHeader offload = offload_of(frame);
   const std::uint8_t* ip = frame.data() + kIpAt;
-  const std::size_t ip_header = (ip[0] & 0x0fU) * 4U;
+  const std::size_t ip_header = (ip[0] & 0x0fU) * std::size_t{4};
   SuperFrame parsed;
   parsed.frame_ = frame;
   parsed.protocol_ = ip[9];
@@ -37,7 +37,7 @@ std::optional<SuperFrame> SuperFrame::parse(ConstBytes frame) {
   const std::size_t transport_least = tcp ? 20 : 8;
   if ((!tcp && !udp) || parsed.transport_at_ + transport_least > parsed.end_) return std::nullopt;
 
-  const std::size_t transport_header = tcp ? (frame[parsed.transport_at_ + 12] >> 4) * 4U : transport_least;
+  const std::size_t transport_header = tcp ? (frame[parsed.transport_at_ + 12] >> 4) * std::size_t{4} : transport_least;
   parsed.payload_at_ = parsed.transport_at_ + transport_header;
   parsed.checksum_at_ = parsed.transport_at_ + (tcp ? 16 : 6);
   if (transport_header < transport_least || parsed.payload_at_ > parsed.end_ || parsed.payload_per_packet_ == 0) {
