@@ -1,5 +1,5 @@
 // Any bytes as a scenario, as a stack override, and as a saved plan: a value or an error with a message.
-// Seeds: scenarios/*/*.yaml ci/released/*/run/plan.json
+// Seeds: scenarios/*/p*.yaml scenarios/*/vault-s*.yaml ci/released/*/run/plan.json
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -10,10 +10,11 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace chamber::language;
-  static const Vocabulary& vocabulary = standard_vocabulary();
+  // Making a reader takes many times longer than reading a scenario.
+  static const Reader reader(standard_vocabulary());
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   const ScenarioFile file = {.shown = "fuzz.yaml", .name = "", .family = "fuzz"};
-  const auto scenario = read_scenario(bytes, file, {"stack.vault.performance_multiplier=2"}, vocabulary);
+  const auto scenario = reader.read(bytes, file, {"stack.vault.performance_multiplier=2"}, Variant::kHealthy);
   if (!scenario && scenario.error().message().empty()) std::abort();
   const auto plan = plan_from_json(bytes, "fuzz.json");
   if (!plan && plan.error().message().empty()) std::abort();
