@@ -74,7 +74,7 @@ Result<JsonWebKeySet> JsonWebKeySet::parse(std::string_view text) {
   }
   auto keys = std::make_unique<Keys>();
   for (const json& key : set["keys"]) {
-    if (!key.is_object() || key.value("kty", "") != "RSA") continue;
+    if (member(key, "kty").value_or("") != "RSA") continue;
     const std::string modulus = CHAMBER_TRY(base64url_decode(CHAMBER_TRY(member(key, "n"))));
     const std::string exponent = CHAMBER_TRY(base64url_decode(CHAMBER_TRY(member(key, "e"))));
     keys->by_id.insert_or_assign(CHAMBER_TRY(member(key, "kid")), CHAMBER_TRY(rsa_key(modulus, exponent)));

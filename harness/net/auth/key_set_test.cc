@@ -44,6 +44,12 @@ TEST(JsonWebKeySet, ReadsASetAndPassesOverOtherKinds) {
   EXPECT_FALSE(JsonWebKeySet::parse(R"({"keys":[{"kty":"RSA","kid":"1","n":"!","e":"AQAB"}]})").ok());
 }
 
+TEST(JsonWebKeySet, PassesOverAKeyWhoseTypeIsNotText) {
+  const auto set = JsonWebKeySet::parse(R"({"keys":[{"kty":1},{"kty":null},7]})");
+  ASSERT_TRUE(set) << set.error().message();
+  EXPECT_EQ(set->size(), 0U);
+}
+
 TEST(JsonWebKeySet, AsksForTheKeyThatATokenNames) {
   const auto set = JsonWebKeySet::parse(key_set(""));
   ASSERT_TRUE(set) << set.error().message();
