@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import linecache
 import os
 import pathlib
 import re
@@ -19,6 +20,8 @@ RESULT = "functions.json"
 TEST_CODE = re.compile(r"_(i?test|bench|fuzz)\.cc$|(^|/)(test_[^/]*|testing/.*|in_cell/.*)$")
 # The compiler's own functions and its copies of parts of ours. They never write a record.
 GENERATED = re.compile(r"\.|^_GLOBAL__|__static_initialization|^_Z(T|N?K?St|ZN?K?St)|_FUNE|^__tcf_")
+# Constructors, destructors and operators that nobody wrote are located at their class, or at `= default`.
+IMPLICIT = re.compile(r"^ *(struct|class) [^(]*$|= default;")
 
 
 @contextlib.contextmanager
@@ -50,12 +53,16 @@ def functions_of(program: pathlib.Path, marks: bytes | None) -> dict[str, str]:
         marked = {mark.start() for mark in re.finditer(b"\1", marks)}
         names = {at: name for at, name in names.items() if (at - start) // CODE_BYTES_PER_MARK in marked}
     # For each address it prints the address, and then the positions from the innermost inlined call to the function itself.
-    said = output("addr2line", "--addresses", "--inlines", "--exe", program, text="".join(f"{at:x}\n" for at in names))
+    # The addr2line of binutils 2.40 takes the first header of a unit for its source file.
+    addr2line = shutil.which("llvm-addr2line-14") or "llvm-addr2line"
+    said = output(addr2line, "--addresses", "--inlines", "--exe", program, text="".join(f"{at:x}\n" for at in names))
     found = {}
     for name, block in zip(names.values(), re.split(r"^0x\w+\n", said, flags=re.MULTILINE)[1:], strict=True):
         file, _, line = block.splitlines()[-1].split(" (")[0].rpartition(":")
         file = os.path.relpath(file)
-        if not file.startswith(("..", "?", "ci/")) and not TEST_CODE.search(file):
+        if line in ("0", "?") or file.startswith(("..", "?", "ci/")) or TEST_CODE.search(file):
+            continue
+        if not IMPLICIT.search(linecache.getline(file, int(line))):
             found[f"{file}:{line}"] = name
     return found
 

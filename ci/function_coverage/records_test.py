@@ -14,7 +14,8 @@ PROGRAM = """#include <csignal>
 #include <unistd.h>
 int unused() { return 1; }
 static int in_child() { return std::raise(SIGKILL); }
-int main() { return fork() == 0 ? in_child() : 0; }
+struct Implicit { Implicit* self = this; };
+int main() { return Implicit().self && fork() == 0 ? in_child() : 0; }
 """
 
 
@@ -36,5 +37,5 @@ class Records(unittest.TestCase):
                 with mock.patch.object(records, "RECORDS", here / "records"):
                     records.collect(here)
                 saved = json.loads((here / records.RESULT).read_text())
-                self.assertEqual(sorted(saved["functions"]), ["main.cc:3", "main.cc:4", "main.cc:5"], linking)
-                self.assertEqual(saved["executed"], ["main.cc:4", "main.cc:5"], linking)
+                self.assertEqual(sorted(saved["functions"]), ["main.cc:3", "main.cc:4", "main.cc:6"], linking)
+                self.assertEqual(saved["executed"], ["main.cc:4", "main.cc:6"], linking)
