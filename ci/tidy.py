@@ -22,7 +22,7 @@ import time
 
 BUILD = pathlib.Path("build/tidy")  # configured, not built
 RULES = pathlib.Path(".clang-tidy")
-# Names the last commit at which the whole tree was clean.
+# Names the commit since which every change is checked. `ci/lint --mark-clean` moves it.
 BASELINE = pathlib.Path("ci/tidy-baseline")
 INCLUDE = re.compile(r'^#include (?:"([^"]+)"|<[^>]+>)', re.MULTILINE)
 # The libraries that most units include. Precompiling them halves the time.
@@ -64,7 +64,8 @@ class Unit:
         for source in self.sources:
             own = text_of(source).splitlines()
             for number, line in enumerate(own, 1):
-                lines.append("" if line in earlier else line)  # a repeated #include is a finding only within one file
+                # A repeated #include is a finding only within one file.
+                lines.append("" if line in earlier and own.count(line) == 1 else line)
                 origins.append(f"{source}:{number}")
             earlier.update(line for line in own if INCLUDE.match(line))
         return "\n".join(lines) + "\n", origins
@@ -124,7 +125,8 @@ class Tidy:
         self.precompiled: dict[bool, pathlib.Path] = {}
         self.precompiling = threading.Lock()
         version = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
-        self.settings = [re.findall(r"version \S+", version), self.command[1:], text_of(str(RULES))]
+        self.settings = [re.findall(r"version \S+", version), self.command[1:], text_of(str(RULES)),
+                         [flag.replace(str(pathlib.Path.cwd()), "") for flag in flags]]
         caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
         self.clean = pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber") / "tidy"
         self.clean.mkdir(parents=True, exist_ok=True)

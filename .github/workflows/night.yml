@@ -18,8 +18,9 @@ jobs:
       - uses: actions/checkout@v6
       # The gate reads what the shards of the release matrix left on the same machine, so those parts share a job.
       - id: parts
+        shell: bash  # with pipefail
         run: |
-          parts=$(ci/test --parts | awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' |
+          parts=$(ci/test --parts | awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' | grep . |
             jq -Rnc '[inputs] | map(select(test("=release-") | not)) + [map(select(test("=release-"))) | join(" ")]')
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 

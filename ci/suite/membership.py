@@ -28,7 +28,7 @@ def files_without_part(files: Iterable[str], parts: list[Part]) -> Iterator[str]
     listed, cases = catalogue.substrates(), catalogue.cases()
     for file in files:
         if OF_COMMANDS.search(file):
-            if not any(file in command.line.split() or (command.files and re.search(command.files, file)) for command in commands):
+            if not any(file in one.line.split() or (one.files and re.search(one.files, file)) for one in commands):
                 yield f"{file}: {ADVICE}"
         elif (scenario := SCENARIO.fullmatch(file)) and scenario[1] not in WITHOUT_PART:
             if scenario[1] not in listed:

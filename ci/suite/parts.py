@@ -8,7 +8,7 @@ from . import catalogue, needs
 from .needs import BUILD, CHAMBER, CLUSTER, PACKAGES, SERVERS, Need
 from .steps import Command, Ctest, Matrix, Scenarios, Share, Step, share_of
 
-# A part that takes longer at night fails, and has to be split. Meeting its needs does not count.
+# A part that takes longer at night fails, and has to be split. Only meeting its needs does not count.
 LIMIT_MINUTES = 30
 
 QUICK = ("unit", "checks")
@@ -44,6 +44,7 @@ class Part:
     about: str
     needs: tuple[Need, ...]
     steps: tuple[Step, ...]
+    outdates: tuple[str, ...] = ()  # later parts that read its files, and must run again after it
 
 
 WITH_BUILD = (PACKAGES, BUILD)
@@ -65,7 +66,7 @@ def landing_parts() -> Iterator[Part]:
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
         Command("python3 -m ci.suite.membership")))
-    yield Part("tidy-changed", "clang-tidy of the files that changed since the tree was clean", (PACKAGES,),
+    yield Part("tidy-changed", "clang-tidy of the files that changed since ci/tidy-baseline", (PACKAGES,),
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
     yield Part("integration", "tests with real servers or namespaces", WITH_SERVERS, (Ctest("itest", 300),))
     yield Part("end-to-end", "four scenarios, the short self-test, a team's CI, an installed copy and the Go programs",
@@ -75,7 +76,8 @@ def landing_parts() -> Iterator[Part]:
         Command("ci/installed-test"),
         Command("ci/go-tests", files=r"^fixtures/identity/standin/\w+_test\.go$")))
     yield Part("kind-landing", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
-        Command("ci/images test", files=r"^fixtures/kind/images/.*_test\.(py|go)$"),
+        # With NODE_IMAGE no image is built here.
+        Command('[[ $NODE_IMAGE ]] || ci/images test', files=r"^fixtures/kind/images/.*_test\.(py|go)$"),
         Ctest("kind", 9, only=KIND_LANDING)))
 
 
@@ -91,13 +93,14 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
 
 def server_parts() -> Iterator[Part]:
     yield Part("integration-long", "the long tests with real servers",
-               (*WITH_SERVERS, needs.servers("opentofu mailpit prometheus alertmanager blackbox-exporter")), (Ctest("night", 11),))
+               (*WITH_SERVERS, needs.servers("opentofu mailpit prometheus alertmanager blackbox-exporter")),
+               (Ctest("night", 11),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
     yield Part("track-record", "upstream bugs on affected and unaffected releases", WITH_SERVERS, (Matrix("track-record"),))
     count = 5
     for name, (number, _) in shares("release-matrix", count):
         yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,
-                   (Command(f'ci/matrix-test --release {number}/{count} "$RESULTS/release-jobs"'),))
+                   (Command(f'ci/matrix-test --release {number}/{count} "$RESULTS/release-jobs"'),), ("release-gate",))
     yield Part("release-gate", "the gate on those shards", WITH_SERVERS,
                (Command(f'ci/matrix-test --release gate/{count} "$RESULTS/release-jobs"'),))
 
@@ -139,7 +142,8 @@ def code_parts() -> Iterator[Part]:
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
     for toolchain in ("debian13", "gcc13", "clang"):
-        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (), (Command(f"ci/toolchains {toolchain}"),))
+        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (),
+                   (Command(f"ci/toolchains {toolchain}"),))
 
 
 def all_parts() -> list[Part]:

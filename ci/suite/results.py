@@ -23,7 +23,8 @@ def is_strict() -> bool:
 
 
 def counted(results: list[Result]) -> str:
-    return ", ".join(f"{sum(result.status == status for result in results)} {status}" for status in ("passed", "failed", "skipped"))
+    statuses = [result.status for result in results]
+    return f"{statuses.count('passed')} passed, {statuses.count('failed')} failed, {statuses.count('skipped')} skipped"
 
 
 def is_green(results: list[Result]) -> bool:

@@ -10,9 +10,12 @@ import shutil
 import subprocess
 import time
 
+from function_coverage import records
+
 from .needs import Need, output
-from .parts import Part
-from .results import Result, Status
+from .parts import LIMIT_MINUTES, Part
+from .results import Result, Status, counted, is_strict
+from .steps import Step
 
 COMMITS_KEPT = 10
 
@@ -37,30 +40,40 @@ def remove_old_results(current: pathlib.Path) -> None:
 
 @dataclasses.dataclass(frozen=True)
 class Record:
-    """Of a part that ran to its end."""
-    results: list[Result]
+    """The last run of a part."""
+    results: list[Result]  # empty until it has ended
     minutes: float
+    strict: bool  # otherwise a command may have skipped tests without failing
     earlier_failures: int  # runs on the same commit that this one replaced
 
     @property
-    def passed(self) -> bool:
-        return bool(self.results) and all(result.status == "passed" for result in self.results)
+    def failed(self) -> bool:
+        return any(result.status != "passed" for result in self.results)
 
 
-def record_of(part: Part, folder: pathlib.Path) -> Record | None:
-    file = folder / f"{part.name}.json"
+def record_of(name: str, folder: pathlib.Path) -> Record | None:
+    file = folder / f"{name}.json"
     if not file.exists():
         return None
     saved = json.loads(file.read_text())
-    return Record([Result(**result) for result in saved["results"]], saved["minutes"], saved["earlier_failures"])
+    return Record(**{**saved, "results": [Result(**result) for result in saved["results"]]})
+
+
+def results_of(step: Step, folder: pathlib.Path) -> list[Result]:
+    try:
+        return step.run(folder)
+    except (subprocess.CalledProcessError, OSError, ValueError, SyntaxError) as error:  # the last two: damaged JSON or XML
+        return [Result("failed", str(step), remark=str(error))]
 
 
 class Runner:
-    def __init__(self, folder: pathlib.Path, undo: contextlib.ExitStack, limit_minutes: float | None) -> None:
-        self.folder, self.undo, self.limit_minutes = folder, undo, limit_minutes
+    def __init__(self, folder: pathlib.Path, undo: contextlib.ExitStack, *, is_night: bool, coverage: bool) -> None:
+        self.folder, self.undo, self.is_night, self.coverage = folder, undo, is_night, coverage
         self.problems: dict[str, str] = {}  # by the name of each need that was tried; empty when it was met
         self.start = time.monotonic()
         os.environ["RESULTS"] = str(folder)  # for commands that hand files to a later part
+        if coverage:
+            undo.enter_context(records.recording())
 
     def say(self, title: str) -> None:
         print(f"\n== {title} ({time.monotonic() - self.start:.0f} s)", flush=True)
@@ -75,8 +88,25 @@ class Runner:
                 self.problems[need.name] = f"`{' '.join(error.cmd)}` ended with exit code {error.returncode}"
         return self.problems[need.name]
 
+    def resume(self, part: Part) -> list[Result]:
+        """Runs the part unless its record answers what this run asks."""
+        record = record_of(part.name, self.folder)
+        if not record or not record.results or (is_strict() and not record.strict):
+            return self.run(part)
+        if self.coverage and not (self.folder / part.name / records.RESULT).exists():
+            return self.run(part)
+        self.say(f"Part {part.name} has already run: {counted(record.results)}")
+        return record.results
+
+    def save(self, name: str, results: list[Result], minutes: float) -> None:
+        earlier = record_of(name, self.folder)
+        record = Record(results, minutes, is_strict(), earlier.earlier_failures + earlier.failed if earlier else 0)
+        fresh = self.folder / f"{name}.new"
+        fresh.write_text(json.dumps(dataclasses.asdict(record), indent=1))
+        fresh.replace(fresh.with_suffix(".json"))
+
     def run(self, part: Part) -> list[Result]:
-        """A part whose needs are not met has not run. It gets no record, so the next `--night` tries it again."""
+        """A part whose needs are not met has not run. Its record stays as it is, so the next `--night` tries it again."""
         for need in part.needs:
             if problem := self.problem_of(need):
                 status: Status = "skipped" if need.optional else "failed"
@@ -86,17 +116,19 @@ class Runner:
         if own.exists():
             shutil.rmtree(own)
         own.mkdir(parents=True)
+        for name in (part.name, *part.outdates):
+            self.save(name, [], 0)
         start = time.monotonic()
-        results = [result for step in part.steps for result in step.run(own)]
+        results = [result for step in part.steps for result in results_of(step, own)]
         minutes = (time.monotonic() - start) / 60
         if not results:
             results.append(Result("failed", f"part {part.name}", remark="it has no tests"))
-        if self.limit_minutes is not None and minutes > self.limit_minutes:
+        if self.is_night and minutes > LIMIT_MINUTES:
             results.append(Result("failed", f"part {part.name}",
-                                  remark=f"it took {minutes:.0f} minutes; split it into parts of at most {self.limit_minutes:g}"))
-        earlier = record_of(part, self.folder)
-        record = Record(results, minutes, earlier.earlier_failures + (not earlier.passed) if earlier else 0)
-        fresh = self.folder / f"{part.name}.new"
-        fresh.write_text(json.dumps(dataclasses.asdict(record), indent=1))
-        fresh.replace(fresh.with_suffix(".json"))
+                                  remark=f"it took {minutes:.0f} minutes; split it into parts of at most {LIMIT_MINUTES}"))
+        if self.coverage:
+            records.collect(own)
+        if self.is_night and night_folder() != self.folder:
+            return [*results, Result("failed", f"part {part.name}", remark="the checkout changed, so its result is not kept")]
+        self.save(part.name, results, minutes)
         return results

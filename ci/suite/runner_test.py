@@ -13,7 +13,7 @@ PARTS = """
 from .needs import Need, commands
 from .steps import Command, Ctest
 import collections
-Part = collections.namedtuple("Part", "name about needs steps")
+Part = collections.namedtuple("Part", "name about needs steps outdates", defaults=[()])
 LIMIT_MINUTES, QUICK, LANDING, WITHOUT_PART = {limit}, ("one",), ("one",), {{}}
 def all_parts():
     return [{parts}]
@@ -58,9 +58,10 @@ class Runner(unittest.TestCase):
         self.git("add", ".")
         self.git("commit", "--allow-empty", "-m", "Define parts")
 
-    def call(self, *arguments):
+    def call(self, *arguments, ci="true"):
         done = subprocess.run([self.root / "ci/test", *arguments], capture_output=True, text=True,
-                              env={**os.environ, "CHAMBER_CACHE": str(self.folder / "cache"), "CI": "true"})
+                              env={**os.environ, "CHAMBER_CACHE": str(self.folder / "cache"), "CI": ci,
+                                   "CHAMBER_REQUIRE_CAPABILITIES": ""})
         self.said = done.stdout + done.stderr
         return done.returncode, (done.stdout or done.stderr).splitlines()[-1]
 
@@ -70,7 +71,8 @@ class Runner(unittest.TestCase):
         return names
 
     def test_the_night_resumes_with_the_part_that_was_interrupted(self):
-        self.define(noting("one"), noting("two", "test -e ../stopped || { touch ../stopped; kill -KILL $PPID; }"), noting("three"))
+        self.define(noting("one"), noting("two", "test -e ../stopped || { touch ../stopped; kill -KILL $PPID; }"),
+                    noting("three"))
         self.assertEqual(self.call("--night")[0], -9)
         self.assertEqual(self.ran(), ["one", "two"])
         self.assertEqual(self.call("--night"), (0, "3 passed, 0 failed, 0 skipped"))
@@ -94,6 +96,32 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.call("--part", "one"), (0, "1 passed, 0 failed, 0 skipped"))
         self.call("--parts")
         self.assertIn("earlier runs that failed: 1", self.said)
+
+    def test_a_pass_on_a_laptop_does_not_count_in_ci(self):
+        self.define(noting("one"))
+        for ci in ("", "true", "true", ""):
+            self.call("--night", ci=ci)
+        self.assertEqual(self.ran(), ["one", "one"])
+
+    def test_a_result_is_not_kept_when_the_checkout_changed_meanwhile(self):
+        self.define(noting("one", "test -e ../tried || touch ../tried edit"))
+        self.assertEqual(self.call("--night")[0], 1)
+        (self.root / "edit").unlink()
+        self.assertEqual(self.call("--night")[0], 0)
+        self.assertEqual(self.ran(), ["one", "one"])
+
+    def test_an_interrupted_rerun_discards_the_pass_and_that_of_a_part_that_reads_its_files(self):
+        shard = noting("one", "! rm ../stop || kill -KILL $PPID").removesuffix(")") + ", ['two'])"
+        self.define(shard, noting("two"))
+        self.call("--night")
+        (self.folder / "stop").touch()
+        self.call("--part", "one")
+        self.call("--night")
+        self.assertEqual(self.ran(), ["one", "two", "one", "one", "two"])
+
+    def test_a_step_that_cannot_list_its_tests_fails_and_the_night_goes_on(self):
+        self.define(part("one", "Ctest('unit', 1, preset='tsan')"), noting("two"))
+        self.assertEqual(self.call("--night"), (1, "1 passed, 1 failed, 0 skipped"))
 
     def test_the_landing_check_never_reuses_a_result(self):
         self.define(noting("one"), noting("two"))

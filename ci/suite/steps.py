@@ -47,9 +47,15 @@ class CtestCase:
     label: str
 
 
+def ctest(preset: str) -> list[str]:
+    # GCC 12's sanitizers cannot run with the address randomisation of kernels from 6.6 on. Listing tests starts the programs too.
+    fixed_addresses = preset != "release" and subprocess.run(["setarch", "-R", "true"], check=False).returncode == 0
+    return [*(["setarch", "-R"] if fixed_addresses else []), "ctest", "--test-dir", f"build/{preset}"]
+
+
 @functools.cache
 def ctest_cases(preset: str) -> list[CtestCase]:
-    listed = subprocess.run(["ctest", "--test-dir", f"build/{preset}", "--show-only=json-v1"], check=True, stdout=subprocess.PIPE)
+    listed = subprocess.run([*ctest(preset), "--show-only=json-v1"], check=True, stdout=subprocess.PIPE)
     cases = []
     for number, test in enumerate(json.loads(listed.stdout)["tests"], 1):
         labels = [one["value"][0] for one in test.get("properties", []) if one["name"] == "LABELS"]
@@ -83,15 +89,14 @@ class Ctest:
                          and not re.search(self.without, case.name)], self.share)
 
     def command(self, chosen: list[CtestCase], junit: pathlib.Path) -> list[str]:
-        command = ["ctest", "--test-dir", f"build/{self.preset}", "--output-on-failure", "--output-junit", str(junit.resolve()),
+        command = [*ctest(self.preset), "--output-on-failure", "--output-junit", str(junit.resolve()),
                    "-I", ",".join(["0,0,0", *(str(case.number) for case in chosen)])]
         if self.label == "unit":
             command += ["-j", str(os.cpu_count())]
         elif self.preset == "release":
             # A busy machine can starve a server, so each has a second try. A sanitizer's finding gets none.
             command += ["--repeat", "until-pass:2"]
-        # GCC 12's sanitizers cannot run with the address randomisation of kernels from 6.6 on.
-        return command if self.preset == "release" else ["setarch", "-R", *command]
+        return command
 
     def run(self, folder: pathlib.Path) -> list[Result]:
         chosen = self.chosen(ctest_cases(self.preset))
