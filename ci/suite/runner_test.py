@@ -58,8 +58,8 @@ class Runner(unittest.TestCase):
         self.git("add", ".")
         self.git("commit", "--allow-empty", "-m", "Define parts")
 
-    def call(self, *arguments, ci="true"):
-        done = subprocess.run([self.root / "ci/test", *arguments], capture_output=True, text=True,
+    def call(self, *arguments, ci="true", program="test"):
+        done = subprocess.run([self.root / "ci" / program, *arguments], capture_output=True, text=True,
                               env={**os.environ, "CHAMBER_CACHE": str(self.folder / "cache"), "CI": ci,
                                    "CHAMBER_REQUIRE_CAPABILITIES": ""})
         self.said = done.stdout + done.stderr
@@ -143,6 +143,27 @@ class Runner(unittest.TestCase):
     def test_an_unknown_part_is_refused(self):
         self.define(noting("one"))
         self.assertEqual(self.call("--part", "none")[0], 2)
+
+    def test_coverage_is_merged_over_the_parts_and_fails_while_a_file_has_not_run(self):
+        shutil.copy(CI / "coverage", self.root / "ci")
+        for file in (self.root / "ci/function_coverage").glob("record*.*"):  # this test may itself run with --coverage
+            file.write_text(file.read_text().replace("/var/tmp/chamber-coverage", str(self.folder / "records")))
+        (self.root / "main.cc").write_text("int rare();\nint main(int count, char**) { return count > 1 ? rare() : 0; }\n")
+        (self.root / "rare.cc").write_text("int rare() { return 0; }\n")
+        subprocess.run("mkdir -p build/release/bin && cc -c ci/function_coverage/record.c -o build/record.o && "
+                       "c++ -g1 -finstrument-functions -Wl,--build-id *.cc build/record.o -o build/release/bin/chamber",
+                       shell=True, cwd=self.root, check=True)
+        self.define(part("one", "Command('build/release/bin/chamber')"), part("two", "Command('build/release/bin/chamber x')"))
+        self.call("--night")
+        self.assertEqual(self.call(program="coverage")[0], 2)
+        self.call("--part", "one", "--coverage")
+        self.assertEqual(self.call("--functions", program="coverage")[0], 1)
+        for line in ("rare.cc:1: rare", "rare.cc: none of its 1 functions was executed", "These parts were not recorded: two"):
+            self.assertIn(line, self.said.splitlines())
+        self.call("--night", "--coverage")
+        self.assertEqual(self.call(program="coverage"),
+                         (0, "2 of 2 functions were executed (100.0%). 0 of 2 source files have no executed function."))
+        self.assertFalse((self.folder / "records").exists())
 
     def configure(self):
         (self.root / "CMakeLists.txt").write_text(TESTS)
