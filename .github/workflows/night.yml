@@ -20,7 +20,8 @@ jobs:
       - id: parts
         shell: bash  # with pipefail
         run: |
-          parts=$(ci/test --parts | awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' | grep . |
+          listed=$(ci/test --parts)
+          parts=$(awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' <<<"$listed" | grep . |
             jq -Rnc '[inputs] | map(select(test("=release-") | not)) + [map(select(test("=release-"))) | join(" ")]')
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
