@@ -1,4 +1,4 @@
-// A matrix, environments, a saved plan or a saved result is refused with a message, or read. What is saved can be
+// A matrix, environments, a saved plan or a saved result is refused with a message, or read. Saved data can be
 // written and read again.
 // Seeds: matrix/*.yaml ci/released/*/matrix/*.json
 #include <cstddef>

@@ -1,4 +1,4 @@
-// A gate, a day, a run's record or its verdict is refused with a message, or read. What is saved can be written and
+// A gate, a day, a run's record or its verdict is refused with a message, or read. Saved data can be written and
 // read again.
 // Seeds: ci/gate.yaml ci/init/gate.yaml ci/released/*/run/run.json ci/released/*/run/verdict.json
 #include <cstddef>
