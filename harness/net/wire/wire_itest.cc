@@ -406,10 +406,12 @@ TEST_P(WireITest, CaptureIsReadByOthers) {
     EXPECT_GE(frame.nanoseconds, last);
     last = frame.nanoseconds;
   }
-  // 127: no such program here.
-  const int status = std::system(fmt::format("tcpdump -nr {} >/dev/null 2>&1", path.string()).c_str());
-  EXPECT_TRUE(WEXITSTATUS(status) == 0 || WEXITSTATUS(status) == 127) << status;
+  // As root, tcpdump changes its user, which fails in the user namespace of an ordinary user.
+  // NOLINTNEXTLINE(bugprone-command-processor): the test's own command
+  const int status = std::system(fmt::format("unshare --user tcpdump -nr - <{} >/dev/null", path.string()).c_str());
   std::filesystem::remove(path);
+  if (WEXITSTATUS(status) == 127) CHAMBER_LACKS("tcpdump is not installed: run ci/deps --tests");
+  EXPECT_EQ(status, 0);
 }
 
 TEST_P(WireITest, NodeIsTakenAwayAndBroughtBack) {
