@@ -25,7 +25,7 @@ TEST(SecretSearch, NamesTheSecretAndTheFileButNotTheValue) {
   fs::create_directory(folder / "volumes");
   std::ofstream(folder / "logs/vault-0.log") << "token is hvs.abcdefgh1234 ok";
   std::ofstream(folder / "volumes/data") << "hvs.abcdefgh1234";
-  std::ofstream(folder / "empty");
+  std::ofstream(folder / "empty").close();
   const std::vector<Secret> secrets{{"vault.root_token", "hvs.abcdefgh1234"}, {"other", "never-written-anywhere"}};
   const auto found = search_secrets(folder, secrets, {"volumes"});
   ASSERT_TRUE(found) << found.error().message();

@@ -14,7 +14,6 @@
 namespace chamber {
 namespace {
 
-using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
 

@@ -121,7 +121,7 @@ TEST_F(KeptResults, WhatWasAcknowledgedIsThereOnce) {
       Random random(static_cast<std::uint64_t>(writer) + 1);
       for (int i = 0; i < kEach; ++i) {
         json result = original;
-        const auto seed = static_cast<std::uint64_t>(1000 * (writer + 1) + i);
+        const auto seed = std::uint64_t{1000} * (writer + 1) + i;
         result["run"]["seed"] = seed;
         const fs::path file = root_ / fmt::format("result-{}.json", seed);
         std::ofstream(file) << result.dump();

@@ -12,8 +12,8 @@ namespace {
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-constexpr NewInode kFile{.mode = S_IFREG | 0600};
-constexpr NewInode kFolder{.mode = S_IFDIR | 0700};
+const NewInode kFile{.mode = S_IFREG | 0600};
+const NewInode kFolder{.mode = S_IFDIR | 0700};
 
 class VolumeTest : public testing::Test {
  protected:

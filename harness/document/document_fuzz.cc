@@ -61,10 +61,8 @@ void read_everything(std::string_view bytes) {
 }
 
 }  // namespace
-}  // namespace chamber::document
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace chamber::document;
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   read_everything(bytes);
   Mistakes mistakes;
@@ -72,3 +70,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   apply_override(root, bytes, mistakes);
   return 0;
 }
+
+}  // namespace chamber::document

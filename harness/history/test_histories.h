@@ -89,6 +89,16 @@ inline History random_history(Random& random) {
   return history;
 }
 
+inline void expect_same_events(const History& a, const History& b) {
+  ASSERT_EQ(a.events.size(), b.events.size());
+  for (std::size_t i = 0; i < a.events.size(); ++i) {
+    EXPECT_EQ(a.events[i].at, b.events[i].at);
+    EXPECT_EQ(a.events[i].kind, b.events[i].kind);
+    EXPECT_EQ(a.events[i].subject, b.events[i].subject);
+    EXPECT_EQ(a.events[i].detail, b.events[i].detail);
+  }
+}
+
 inline void expect_same(const History& a, const History& b) {
   EXPECT_EQ(a.names, b.names);
   EXPECT_EQ(a.texts, b.texts);
@@ -97,13 +107,7 @@ inline void expect_same(const History& a, const History& b) {
   EXPECT_EQ(a.complete, b.complete);
   EXPECT_EQ(a.incomplete_reason, b.incomplete_reason);
   EXPECT_EQ(a.complete_until, b.complete_until);
-  ASSERT_EQ(a.events.size(), b.events.size());
-  for (std::size_t i = 0; i < a.events.size(); ++i) {
-    EXPECT_EQ(a.events[i].at, b.events[i].at);
-    EXPECT_EQ(a.events[i].kind, b.events[i].kind);
-    EXPECT_EQ(a.events[i].subject, b.events[i].subject);
-    EXPECT_EQ(a.events[i].detail, b.events[i].detail);
-  }
+  expect_same_events(a, b);
   ASSERT_EQ(a.operations.size(), b.operations.size());
   for (std::size_t i = 0; i < a.operations.size(); ++i) {
     const Operation& x = a.operations[i];

@@ -11,7 +11,7 @@ constexpr int kStepBits = 6;  // 64 steps per power of two
 
 // Values below 128 ns have a step each; above, the top seven bits pick it.
 std::uint32_t step_of(std::uint64_t nanoseconds) {
-  const int width = std::bit_width(nanoseconds);
+  const int width = static_cast<int>(std::bit_width(nanoseconds));
   const int shift = std::max(0, width - kStepBits - 1);
   return (static_cast<std::uint32_t>(shift) << kStepBits) + static_cast<std::uint32_t>(nanoseconds >> shift);
 }

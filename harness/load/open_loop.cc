@@ -174,7 +174,7 @@ Result<LoadSummary> OpenLoop::Engine::run(const std::stop_token& stop) {
     manage();
   }
   workers_.clear();
-  const LoadSummary result = summary(stopped_at_.load() != Instant::max());
+  LoadSummary result = summary(stopped_at_.load() != Instant::max());
   if (recorder_) {
     const std::string detail = result.counts.dropped == 0
                                    ? std::string()

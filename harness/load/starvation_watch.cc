@@ -159,7 +159,8 @@ CpuAccounts CpuReader::read(const MachineTime& machine) {
       std::string_view text = text_of(tasks, fmt::format("{}/schedstat", task).c_str(), space);
       if (text.empty()) continue;
       const ThreadTime total{Duration(take_number(text)), Duration(take_number(text))};
-      const int number = std::atoi(task);
+      std::string_view name = task;
+      const auto number = static_cast<int>(take_number(name));
       const auto before = threads_.find(number);
       // A number may have been given again: then all of it is new.
       const bool same = before != threads_.end() && before->second.waiting <= total.waiting &&

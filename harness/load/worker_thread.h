@@ -17,6 +17,8 @@ class WorkerThread {
   [[nodiscard]] static Result<WorkerThread> start(std::size_t stack_bytes, std::function<void()> body);
   WorkerThread(WorkerThread&& other) noexcept;
   WorkerThread& operator=(WorkerThread&&) = delete;
+  WorkerThread(const WorkerThread&) = delete;
+  WorkerThread& operator=(const WorkerThread&) = delete;
   // Waits for the body's end.
   ~WorkerThread();
 

@@ -12,7 +12,7 @@
 namespace chamber {
 namespace {
 
-constexpr std::size_t kLargest = 160U * 1024;
+constexpr std::size_t kLargest = std::size_t{160} * 1024;
 constexpr std::size_t kMostDescriptors = 64;
 
 Result<Fd> make_socket() {

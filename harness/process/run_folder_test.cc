@@ -19,9 +19,7 @@ class RunFolderTest : public testing::Test {
     std::string pattern = fs::temp_directory_path() / "chamber-run-XXXXXX";
     root_ = mkdtemp(pattern.data());
   }
-  ~RunFolderTest() override { fs::remove_all(root_); }
-  RunFolderTest(const RunFolderTest&) = delete;
-  RunFolderTest& operator=(const RunFolderTest&) = delete;
+  void TearDown() override { fs::remove_all(root_); }
 
   fs::path root_;
 };

@@ -25,7 +25,8 @@ void check_address(const std::string& text) {
 }
 
 void check_versions(const std::string& text) {
-  for (const auto& [name, version] : versions_in(text)) require(text.find(name + "=" + version) != std::string::npos);
+  for (const auto& [name, version] : versions_in(text))
+    require(text.find(fmt::format("{}={}", name, version)) != std::string::npos);
 }
 
 }  // namespace

@@ -8,8 +8,9 @@
 #include "scenarios/language/plan.h"
 #include "scenarios/words/words.h"
 
+namespace chamber::language {
+
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace chamber::language;
   // Making a reader takes many times longer than reading a scenario.
   static const Reader reader(standard_vocabulary());
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
@@ -21,3 +22,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (plan && !plan_from_json(to_json(*plan).dump(), "again.json")) std::abort();
   return 0;
 }
+
+}  // namespace chamber::language

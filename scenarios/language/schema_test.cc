@@ -30,7 +30,7 @@ void expect_closed(const document::Json& schema, const std::string& path) {
     EXPECT_TRUE(schema.contains("additionalProperties")) << path;
   }
   for (const auto& [key, child] : schema.items()) {
-    if (child.is_structured()) expect_closed(child, path + "/" + key);
+    if (child.is_structured()) expect_closed(child, fmt::format("{}/{}", path, key));
   }
 }
 

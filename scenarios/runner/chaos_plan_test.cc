@@ -62,7 +62,7 @@ TEST(ChaosPlan, KeepsWithinWhatTheStackSaysThatItTolerates) {
   const auto made = make(asked);
   ASSERT_TRUE(made) << made.error().message();
   for (const DrawnFault& fault : made->schedule.faults) EXPECT_EQ(fault.component, "vault");
-  asked.overrides.push_back("stack.vault.tolerates=0");
+  asked.overrides.emplace_back("stack.vault.tolerates=0");
   EXPECT_THAT(make(asked).error().message(), HasSubstr("no component of the stack tolerates a failed node"));
 }
 

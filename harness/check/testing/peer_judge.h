@@ -63,10 +63,12 @@ inline std::optional<PeerAnswer> ask_peer(const History& history, Model model, d
   const std::filesystem::path file =
       std::filesystem::temp_directory_path() / fmt::format("chamber-linearizable-bench-{}", getpid());
   write_for_peer(history, model, file);
+  // NOLINTNEXTLINE(bugprone-command-processor): the benchmark's own command
   FILE* out = popen(fmt::format("{} {} {} {}", peer, to_string(model), limit_seconds, file.string()).c_str(), "r");
   char word[16] = "";
   long long took_ns = 0;
   long long bytes = 0;
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the number of fields is checked
   const bool read = out != nullptr && std::fscanf(out, "%15s %lld %lld", word, &took_ns, &bytes) == 3;
   if (out != nullptr) pclose(out);
   std::filesystem::remove(file);

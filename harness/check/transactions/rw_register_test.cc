@@ -234,7 +234,7 @@ History some_history(Random& random) {
     for (std::uint64_t i = 1 + random.below(3); i > 0; --i) {
       const std::uint64_t key = random.below(2);
       const bool writes = random.chance(0.5);
-      if (written[key].empty()) written[key].push_back({});  // nothing
+      if (written[key].empty()) written[key].emplace_back();  // nothing
       const auto value = static_cast<std::int64_t>(written[key].size());
       txn.push_back(writes ? write(key, value) : read(key, {}));
       if (writes) written[key].push_back({value});

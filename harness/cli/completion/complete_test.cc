@@ -51,7 +51,7 @@ class Complete : public testing::Test {
       EXPECT_EQ(flock(locks_.back().get(), LOCK_EX), 0);
     }
   }
-  ~Complete() override {
+  void TearDown() override {
     for (const char* name : {"CHAMBER_HOME", "CHAMBER_PROJECT", "CHAMBER_RUNS"}) unsetenv(name);
   }
 

@@ -25,7 +25,7 @@ using testing::IsEmpty;
 // How many moments of a run are tried: a handful as a matter of course, more when somebody asks.
 int moments() {
   const char* asked = std::getenv("CHAMBER_KIND_KILLS");
-  return asked == nullptr ? 3 : std::atoi(asked);
+  return asked == nullptr ? 3 : std::stoi(asked);
 }
 
 TEST_F(KindCells, AScenarioRunsUnchangedAndLeavesNothing) {

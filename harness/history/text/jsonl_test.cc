@@ -11,7 +11,6 @@
 namespace chamber {
 namespace {
 
-using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
 

@@ -38,7 +38,7 @@ struct Server::State {
   void accept_loop();
   void serve(Stream& stream);
   // One request and its response; false when the connection ends.
-  Result<bool> serve_one(Stream& stream, std::string& pending);
+  Result<bool> serve_one(Stream& stream, std::string& pending) const;
   Result<std::optional<Request>> read_request(Stream& stream, std::string& pending, bool& keep_alive) const;
   void reap_finished();
   void shut_down_connections();
@@ -129,7 +129,7 @@ Result<std::optional<Request>> Server::State::read_request(Stream& stream, std::
   return std::optional<Request>(parser.take_request());
 }
 
-Result<bool> Server::State::serve_one(Stream& stream, std::string& pending) {
+Result<bool> Server::State::serve_one(Stream& stream, std::string& pending) const {
   bool keep_alive = false;
   const std::optional<Request> request = CHAMBER_TRY(read_request(stream, pending, keep_alive));
   if (!request) return false;

@@ -85,7 +85,7 @@ class CaptureReader {
       frame.original_bytes = number<std::uint32_t>(at + 24);
       const char* data = bytes_.data() + at + 28;
       frame.bytes.assign(data, data + kept);
-      const std::string flags = options(at + 28 + (kept + 3U) / 4U * 4U, end)[2];
+      const std::string flags = options(at + 28 + (std::size_t{kept} + 3) / 4 * 4, end)[2];
       std::memcpy(&frame.direction, flags.data(), sizeof frame.direction);
       result_.frames.push_back(std::move(frame));
     } else {

@@ -5,8 +5,9 @@
 
 #include "harness/net/wire/segment.h"
 
+namespace chamber::wire {
+
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace chamber::wire;
   if (size < kIpAt || size > kFrameBytesMax) return 0;
   std::vector<std::uint8_t> frame(data, data + size);
   std::vector<std::uint8_t> scratch(kFrameBytesMax);
@@ -21,3 +22,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static_cast<void>(complete_checksum(frame));
   return 0;
 }
+
+}  // namespace chamber::wire

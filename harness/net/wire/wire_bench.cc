@@ -405,9 +405,9 @@ Result<Settings> parse(int count, char** arguments) {
     const std::string_view name = arguments[i];
     const std::string value = i + 1 < count ? arguments[i + 1] : "";
     if (name == "--rounds") {
-      settings.rounds = std::atoi(value.c_str());
+      settings.rounds = std::stoi(value);
     } else if (name == "--seconds") {
-      settings.seconds = std::atof(value.c_str());
+      settings.seconds = std::stod(value);
     } else if (name == "--toxiproxy") {
       settings.toxiproxy = value;
     } else {
