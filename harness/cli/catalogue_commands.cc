@@ -35,9 +35,10 @@ using nlohmann::json;
 Result<int> list_markdown(const language::Catalogue& catalogue) {
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   std::vector<language::Plan> plans;
+  const language::Reader reader(vocabulary);
   for (const auto& entry : catalogue.entries()) {
     const language::PlanRequest request{.file = entry.file, .scenarios = catalogue.folders()};
-    plans.push_back(CHAMBER_TRY(language::make_plan(request, vocabulary)));
+    plans.push_back(CHAMBER_TRY(language::make_plan(request, reader)));
   }
   std::fputs(language::markdown_table(plans, language::standard_vocabulary()).c_str(), stdout);
   return 0;

@@ -135,14 +135,15 @@ TEST(Scenarios, AllAreValid) {
   const auto catalogue = Catalogue::open("scenarios");
   ASSERT_TRUE(catalogue.ok()) << catalogue.error().message();
   EXPECT_GE(catalogue->entries().size(), 2U);
+  const Reader reader(standard_vocabulary());
   for (const CatalogueEntry& entry : catalogue->entries()) {
     EXPECT_FALSE(entry.about.empty()) << entry.file;
-    const auto plan = make_plan({.file = entry.file}, standard_vocabulary());
+    const auto plan = make_plan({.file = entry.file}, reader);
     EXPECT_TRUE(plan.ok()) << plan.error().message();
     if (!plan) continue;
     EXPECT_EQ(name_remark(*plan), "");
     if (!plan->fails_when) continue;
-    const auto broken = make_plan({.file = entry.file, .variant = Variant::kBroken}, standard_vocabulary());
+    const auto broken = make_plan({.file = entry.file, .variant = Variant::kBroken}, reader);
     EXPECT_TRUE(broken.ok()) << broken.error().message();
   }
 }
@@ -154,8 +155,9 @@ TEST(Scenarios, StandInTheTableOfTheDocumentation) {
   const auto catalogue = Catalogue::open("scenarios");
   ASSERT_TRUE(catalogue.ok()) << catalogue.error().message();
   std::vector<Plan> plans;
+  const Reader reader(standard_vocabulary());
   for (const CatalogueEntry& entry : catalogue->entries()) {
-    auto plan = make_plan({.file = entry.file}, standard_vocabulary());
+    auto plan = make_plan({.file = entry.file}, reader);
     ASSERT_TRUE(plan.ok()) << plan.error().message();
     plans.push_back(*std::move(plan));
   }

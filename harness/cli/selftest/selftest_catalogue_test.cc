@@ -18,11 +18,11 @@ TEST(SelftestCatalogue, EverySystemCanBeRun) {
   const auto systems = read_broken_systems(broken_folder() / "selftest.yaml");
   ASSERT_TRUE(systems) << systems.error().message();
   EXPECT_THAT(*systems, SizeIs(Ge(20U)));
-  const language::Vocabulary& vocabulary = language::standard_vocabulary();
+  const language::Reader reader(language::standard_vocabulary());
   for (const BrokenSystem& system : *systems) {
     SCOPED_TRACE(system.name);
     for (const auto& overrides : {std::vector<std::string>{}, system.broken}) {
-      const auto plan = language::make_plan({.file = scenario_file(system), .overrides = overrides}, vocabulary);
+      const auto plan = language::make_plan({.file = scenario_file(system), .overrides = overrides}, reader);
       EXPECT_TRUE(plan) << plan.error().message();
     }
   }
