@@ -99,15 +99,7 @@ inline void expect_same_events(const History& a, const History& b) {
   }
 }
 
-inline void expect_same(const History& a, const History& b) {
-  EXPECT_EQ(a.names, b.names);
-  EXPECT_EQ(a.texts, b.texts);
-  EXPECT_EQ(a.origin, b.origin);
-  EXPECT_EQ(a.origin_wall, b.origin_wall);
-  EXPECT_EQ(a.complete, b.complete);
-  EXPECT_EQ(a.incomplete_reason, b.incomplete_reason);
-  EXPECT_EQ(a.complete_until, b.complete_until);
-  expect_same_events(a, b);
+inline void expect_same_operations(const History& a, const History& b) {
   ASSERT_EQ(a.operations.size(), b.operations.size());
   for (std::size_t i = 0; i < a.operations.size(); ++i) {
     const Operation& x = a.operations[i];
@@ -129,6 +121,18 @@ inline void expect_same(const History& a, const History& b) {
     const auto words_y = b.payload_of(y);
     EXPECT_TRUE(std::equal(words_x.begin(), words_x.end(), words_y.begin(), words_y.end()));
   }
+}
+
+inline void expect_same(const History& a, const History& b) {
+  EXPECT_EQ(a.names, b.names);
+  EXPECT_EQ(a.texts, b.texts);
+  EXPECT_EQ(a.origin, b.origin);
+  EXPECT_EQ(a.origin_wall, b.origin_wall);
+  EXPECT_EQ(a.complete, b.complete);
+  EXPECT_EQ(a.incomplete_reason, b.incomplete_reason);
+  EXPECT_EQ(a.complete_until, b.complete_until);
+  expect_same_events(a, b);
+  expect_same_operations(a, b);
 }
 
 }  // namespace chamber
