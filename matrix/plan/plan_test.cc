@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -15,12 +16,16 @@
 #include "scenarios/words/words.h"
 
 namespace {
-std::size_t allocated_bytes = 0;
+std::atomic<std::size_t> allocated_bytes = 0;
 }  // namespace
 
-[[gnu::noinline]] void* operator new(std::size_t size) {
+// A sanitizer has its own nothrow form, whose memory free() must not get.
+[[gnu::noinline]] void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept {
   allocated_bytes += size;
-  if (void* const memory = std::malloc(size)) return memory;
+  return std::malloc(size);
+}
+[[gnu::noinline]] void* operator new(std::size_t size) {
+  if (void* const memory = operator new(size, std::nothrow)) return memory;
   throw std::bad_alloc();
 }
 [[gnu::noinline]] void operator delete(void* memory) noexcept {
