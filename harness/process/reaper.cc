@@ -15,8 +15,14 @@ Reaper& reaper() {
   return *instance;
 }
 
+// A thread that is starting may hold a lock of the allocator. A child that is cloned just then would wait for that lock
+// forever.
 Reaper::Reaper() {
-  std::thread([this] { loop(); }).detach();
+  std::thread([this] {
+    started_.count_down();
+    loop();
+  }).detach();
+  started_.wait();
 }
 
 Result<void> Reaper::start_child(const std::shared_ptr<Process::State>& state, const std::function<pid_t()>& start) {

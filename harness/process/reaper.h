@@ -4,6 +4,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <latch>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -31,6 +32,7 @@ class Reaper {
  private:
   [[noreturn]] void loop();
 
+  std::latch started_{1};
   std::mutex mutex_;
   std::condition_variable child_exists_;
   std::uint64_t forks_ = 0;
