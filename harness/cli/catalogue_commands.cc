@@ -229,13 +229,20 @@ Result<std::vector<WantedServer>> wanted_servers(const servers::Catalogue& catal
 
 Result<int> get_servers(const ServersGetOptions& options) {
   const auto catalogue = CHAMBER_TRY(server_catalogue());
-  for (const WantedServer& wanted : CHAMBER_TRY(wanted_servers(catalogue, options))) {
+  const std::vector<WantedServer> all = CHAMBER_TRY(wanted_servers(catalogue, options));
+  for (const WantedServer& wanted : all) CHAMBER_TRY(catalogue.find(wanted.name));
+  int code = 0;
+  for (const WantedServer& wanted : all) {
     if (options.dry_run) {
-      CHAMBER_TRY(catalogue.find(wanted.name));
       std::puts(wanted.name.c_str());
       continue;
     }
-    const auto got = CHAMBER_TRY(get_server(catalogue, wanted.name, wanted.named, options.common));
+    auto outcome = get_server(catalogue, wanted.name, wanted.named, options.common);
+    if (!outcome && outcome.error().kind() == ErrorKind::kUnavailable) {
+      code = report_error(outcome.error());
+      continue;
+    }
+    const auto got = CHAMBER_TRY(std::move(outcome));
     const servers::Server& server = got.server;
     std::fputs(fmt::format("{:18} {:14} {}\n", server.name, server.version, server.source).c_str(), stdout);
     if (got.instead_of.empty()) continue;
@@ -244,7 +251,7 @@ Result<int> get_servers(const ServersGetOptions& options) {
             .c_str(),
         stdout);
   }
-  return 0;
+  return code;
 }
 
 }  // namespace

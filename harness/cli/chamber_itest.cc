@@ -320,6 +320,21 @@ TEST_F(ChamberTest, ASelftestThatIsKilledTakesItsCellsAlong) {
   expect_nothing_left(before);
 }
 
+TEST_F(ChamberTest, GetsTheOtherServersWhenOneIsUnavailable) {
+  // The catalogue has no source for this version.
+  const Ended ended = chamber({"servers", "get", "minio@RELEASE.2025-01-02T00-00-00Z", "vault"});
+  EXPECT_EQ(ended.code, 3);
+  EXPECT_THAT(ended.err, HasSubstr("minio@RELEASE.2025-01-02T00-00-00Z"));
+  EXPECT_THAT(ended.out, HasSubstr("vault"));
+}
+
+TEST_F(ChamberTest, GetsNoServerWhenANameIsUnknown) {
+  const Ended ended = chamber({"servers", "get", "vault", "valut"});
+  EXPECT_EQ(ended.code, 2);
+  EXPECT_THAT(ended.err, HasSubstr("valut"));
+  EXPECT_EQ(ended.out, "");
+}
+
 TEST_F(ChamberTest, SaysWhichServerIsMissingAndHowToGetIt) {
   environment_["PATH"] = root_ / "empty";
   environment_["CHAMBER_CACHE"] = root_ / "empty";
