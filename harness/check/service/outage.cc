@@ -142,9 +142,10 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
     }
     const auto last = std::find_if(outages.rbegin(), outages.rend(),
                                    [&](const Outage& outage) { return fault.overlaps(outage.from, outage.to); });
-    result.evidence.push_back(fmt::format("{} at {}: first failure {} after it, service back {} after it", fault.what,
-                                          history.when(fault.from), human(hit->from - fault.from),
-                                          human(last->to - fault.from)));
+    result.evidence.push_back(fmt::format("{} at {}: first failure {} {} it, service {} {} after it", fault.what,
+                                          history.when(fault.from), human(std::chrono::abs(hit->from - fault.from)),
+                                          hit->from < fault.from ? "before" : "after",
+                                          last->over ? "back" : "not recovered", human(last->to - fault.from)));
   }
 }
 

@@ -81,6 +81,14 @@ TEST(Outage, CountsFromTheIntendedStartAndIgnoresThousandsThatOverlap) {
   EXPECT_EQ(outages[0].to, at_ms(5000));
 }
 
+TEST(Outage, EvidenceDoesNotClaimARecoveryThatNeverCame) {
+  HistoryBuilder builder = steady(3000, 1000000);
+  builder.event(3500, EventKind::kFaultStart, "kill vault-0");
+  builder.event(6000, EventKind::kFaultEnd, "kill vault-0");
+  const auto result = check_outage(builder.history(), {.workload = "w", .at_most = milliseconds(100)});
+  EXPECT_THAT(result.evidence, Contains(HasSubstr("first failure 500ms before it, service not recovered")));
+}
+
 TEST(Outage, BudgetDecides) {
   HistoryBuilder builder = steady(3000, 5100);
   builder.event(2990, EventKind::kFaultStart, "kill vault-0");
