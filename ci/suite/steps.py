@@ -142,7 +142,8 @@ class Matrix:
         for case in json.loads((out / "result.json").read_text())["cells"]:
             # A known defect is a fault of the server that the scenario declares, and chamber was right to find it.
             status: Status = "passed" if case["status"] in ("passed", "known defect") else "failed"
-            remark = "" if case["status"] == "passed" else f"{case['status']}: {case['why']}"
+            why = case["why"] or "; ".join(attempt["why"] for attempt in case["attempts"])
+            remark = "" if case["status"] == "passed" else f"{case['status']}: {why}"
             results.append(Result(status, case["id"], sum(attempt["seconds"] for attempt in case["attempts"]), remark))
         return results
 
