@@ -47,7 +47,8 @@ data:
       listen: "0.0.0.0:5432"
       bin_dir: ${POSTGRES_BIN}
       data_dir: /data/postgres
-      basebackup: {checkpoint: fast}
+      # orders-0 starts first and becomes the primary. It answers for some seconds before the standby has a server.
+      basebackup: {checkpoint: fast, max-rate: 4M}
       pgpass: /tmp/pgpass
       parameters: {unix_socket_directories: /tmp}
       authentication: {superuser: {username: postgres}, replication: {username: standby}}
@@ -64,7 +65,6 @@ kind: StatefulSet
 metadata: {name: orders, namespace: database}
 spec:
   serviceName: orders
-  podManagementPolicy: Parallel
   replicas: ${POSTGRES_NODES}
   selector: {matchLabels: {application: patroni, cluster-name: orders}}
   template:

@@ -38,7 +38,8 @@ spec:
       containers:
         - name: server
           image: ${VAULT_IMAGE}
-          command: [vault, server, -config=/config/server.hcl]
+          # The first start is slow: the pod is ready long before the server starts.
+          command: [sh, -ec, test -d /data/vault/core || sleep 10; exec vault server -config=/config/server.hcl]
           volumeMounts: [{name: config, mountPath: /config}, {name: data, mountPath: /data}]
       volumes: [{name: config, configMap: {name: safe}}]
   volumeClaimTemplates:
@@ -71,7 +72,8 @@ spec:
       containers:
         - name: server
           image: ${MINIO_IMAGE}
-          command: [minio, server, --certs-dir=/tmp/certs, /data]
+          # The first start is slow: the pod is ready long before the server starts.
+          command: [sh, -ec, test -d /data/.minio.sys || sleep 20; exec minio server --certs-dir=/tmp/certs /data]
           envFrom: [{secretRef: {name: blobs}}]
           env:
             - {name: MINIO_BROWSER, value: "off"}

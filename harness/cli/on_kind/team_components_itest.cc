@@ -98,6 +98,22 @@ TEST_F(TeamComponents, APatroniClusterIsFoundAndFailsOver) {
                                              "roles_changed postgres.primary", "faults proved", "nodes recovered"}));
 }
 
+TEST_F(TeamComponents, AWrongProcessNameOfPostgresIsRefused) {
+  write_manifests("postgres");
+  const Ended run = run_on("  - {manifests: postgres.yaml, namespace: database}\npostgres: {process: other}\n",
+                           {"postgres-killed-and-back"});
+  EXPECT_EQ(run.code, 2) << run.err << run.out;
+  EXPECT_THAT(run.err, HasSubstr("postgres-0 has no process named other"));
+}
+
+TEST_F(TeamComponents, AWrongProcessNameOfMinioIsRefused) {
+  write_manifests("small_stores");
+  const Ended run = run_on("  - {manifests: small_stores.yaml, namespace: home}\nobjectstore: {process: other}\n",
+                           {"objectstore-killed-and-back"});
+  EXPECT_EQ(run.code, 2) << run.err << run.out;
+  EXPECT_THAT(run.err, HasSubstr("objectstore-0 has no process named other"));
+}
+
 TEST_F(TeamComponents, AMinioIsFoundAndServesOverAThinLink) {
   write_manifests("minio");
   // No scenario that kills a node: if MinIO dies during a request, that object stays locked for up to two minutes, so
