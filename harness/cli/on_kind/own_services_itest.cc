@@ -136,6 +136,28 @@ checks: [{no_lost_acks: numbers.all}, {no_lost_acks: forgetful.all}, {passes: nu
   EXPECT_THAT(run.err, HasSubstr("restarts of numbers: 1;"));
 }
 
+TEST_F(OwnServices, AnImageReachesTheIssuerOnLocalhostWhileALoadBalancerIsDown) {
+  add_service("numbers", std::string(kNumbersService) + R"(needs: [identity]
+environment: {DATA: /node/data/numbers}
+tests:
+  issuer: {run: [numbers, tls, "8443"]}
+actions:
+  ask: {apply: [numbers, make, /dev/shm/asked], proof: [numbers, has, /dev/shm/asked], holds: [numbers, tls, "8443"]}
+)");
+  const fs::path scenario = write_scenario(R"(stack: {numbers: 1, vault: 1, postgres: 1, identity: 1, loadbalancer: 2}
+load: [{workload: numbers.all, rate: 20/s, timeout: 1s}]
+faults:
+  - {at: 2s, do: kill, target: loadbalancer-0, for: 10s}
+  - {at: 4s, do: numbers.ask, target: numbers-0}
+duration: 18s
+checks: [{no_lost_acks: numbers.all}, {passes: numbers.issuer}, {upheld: numbers.ask}]
+)");
+  const Ended run = chamber({"run", scenario, "--on", "kind"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  EXPECT_THAT(judgements(), IsSupersetOf({Pair("passes numbers.issuer", "pass"), Pair("upheld numbers.ask", "pass")}));
+}
+
 // The faults after the deletion can only be proved on the Deployment's next pod.
 TEST_F(OwnServices, ADeploymentsNextPodTakesOverItsNode) {
   add_service("shop", std::string(kShopService) + kOwnCommands);

@@ -3,6 +3,7 @@
 //   migrate   creates the file $DATA, without which it does not start
 //   serve     listens on $PORT. With KEEPS=memory it does not write the file. With EXITS_AT=N it exits once, at N
 //   numbers has FILE, make FILE, remove FILE   for actions
+//   tls PORT  succeeds if a TLS server answers on that port of 127.0.0.1
 //
 // Every command fails unless it has the image's working directory and ENV, and can read the file $NEEDS if that is set.
 #include <netinet/in.h>
@@ -79,6 +80,24 @@ int serve() {
   }
 }
 
+// A TLS server answers an empty ClientHello with an alert (RFC 8446, sections 5.1 and 6).
+int probe_tls(const std::string& port) {
+  constexpr std::array<char, 9> kEmptyHello{22, 3, 1, 0, 4, 1, 0, 0, 0};
+  constexpr char kAlert = 21;
+  const int server = socket(AF_INET, SOCK_STREAM, 0);
+  const timeval timeout{.tv_sec = 10, .tv_usec = 0};
+  setsockopt(server, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  address.sin_port = htons(static_cast<std::uint16_t>(std::stoi(port)));
+  char type = 0;
+  const bool answered = connect(server, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
+                        send(server, kEmptyHello.data(), kEmptyHello.size(), MSG_NOSIGNAL) > 0 &&
+                        read(server, &type, 1) == 1;
+  return answered && type == kAlert ? 0 : refuse("no TLS server answered");
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -88,6 +107,7 @@ int main(int argc, char** argv) {
   if (words.empty()) return refuse("no command");
   if (words[0] == "serve") return serve();
   if (words[0] == "migrate") return std::ofstream(variable("DATA"), std::ios::app) ? 0 : refuse("cannot write");
+  if (words[0] == "tls") return probe_tls(words.back());
   if (words[0] == "has") return fs::exists(words.back()) ? 0 : 1;
   if (words[0] == "make") return std::ofstream(words.back()) ? 0 : 1;
   if (words[0] == "remove") return fs::remove(words.back()) ? 0 : 1;
