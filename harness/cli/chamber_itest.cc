@@ -76,6 +76,17 @@ TEST_F(ChamberTest, PassesWithAReportAndLeavesNothing) {
   EXPECT_GT(run.at("secrets").at("searched_files").get<int>(), 5);
 }
 
+TEST_F(ChamberTest, UntilChecksTheBringUpToThatPhaseAndInjectsNoFault) {
+  const Ended ended = run_short({"--until", "vault-init"});
+  ASSERT_EQ(ended.code, 0) << ended.out << ended.err;
+  expect_nothing_left({});
+  const json verdict = json_of(only_folder() / "verdict.json");
+  EXPECT_EQ(check_of(verdict, "phase bootstrap").at("judgement"), "pass");
+  EXPECT_THAT(check_of(verdict, "phase vault-init").at("evidence").dump(), HasSubstr("vault: init"));
+  EXPECT_THAT(verdict.dump(), testing::Not(testing::AnyOf(HasSubstr("phase secrets"), HasSubstr("linearizable"))));
+  EXPECT_TRUE(json_of(only_folder() / "run.json").at("faults").empty());
+}
+
 TEST_F(ChamberTest, FindsTheWritesThatALyingVaultDropped) {
   const Ended ended = run_short({"--set", "stack.vault.broken=drops_acknowledged_writes"});
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
