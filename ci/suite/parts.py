@@ -33,9 +33,19 @@ FAMILIES = {
     "delivery": (("delivery",), 0, 1),
 }
 
+# These need releases that no package registry has. They have their own parts, which fail on a machine without internet access.
+NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded")
+
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
 KIND_LANDING = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
 CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
+# Servers that may have to be compiled, by substrate and family. As needs, they do not count toward the time limit.
+DEPLOYMENT_SERVERS = needs.servers("vault@1.21.0 vault@1.21.1 opentofu")
+COMPILED_SERVERS = {
+    "local-deployment": (DEPLOYMENT_SERVERS,),
+    "kind-deployment": (DEPLOYMENT_SERVERS, CONTROLLERS),
+    "kind-delivery": (CONTROLLERS,),
+}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -82,13 +92,16 @@ def landing_parts() -> Iterator[Part]:
 
 
 def scenario_parts(substrate: str) -> Iterator[Part]:
+    cluster = (CLUSTER,) if substrate == "kind" else ()
+    cases = [case for case in catalogue.cases() if case.substrate == substrate]
     for group, (families, on_local, on_kind) in FAMILIES.items():
-        cases = [case for case in catalogue.cases() if case.substrate == substrate and case.scenario.split("/")[0] in families]
-        names = sorted({case.scenario for case in cases})
+        names = sorted({case.scenario for case in cases if case.scenario.split("/")[0] in families}.difference(NEED_DOWNLOADS))
         for name, share in shares(f"{substrate}-{group}", on_kind if substrate == "kind" else on_local):
             chosen = tuple(case for case in cases if case.scenario in share_of(names, share))
             yield Part(name, f"{len(chosen)} runs of the scenarios in {', '.join(families)}",
-                       WITH_CLUSTER if substrate == "kind" else WITH_SERVERS, (Scenarios(chosen),))
+                       (*WITH_SERVERS, *COMPILED_SERVERS.get(f"{substrate}-{group}", ()), *cluster), (Scenarios(chosen),))
+    yield Part(f"{substrate}-downloads", "upgrades of ZITADEL and MinIO, which need internet access", (*WITH_SERVERS, *cluster),
+               (Scenarios(tuple(case for case in cases if case.scenario in NEED_DOWNLOADS)),))
 
 
 def server_parts() -> Iterator[Part]:
