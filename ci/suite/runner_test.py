@@ -29,6 +29,34 @@ add_test(NAME skips COMMAND sh -c "exit 77")
 add_test(NAME missing COMMAND no-such-program)
 set_tests_properties(passes "second try" skips missing PROPERTIES LABELS itest SKIP_RETURN_CODE 77)
 """
+SANITIZED_TESTS = """
+cmake_minimum_required(VERSION 3.24)
+project(small NONE)
+enable_testing()
+add_test(NAME clean COMMAND ${CMAKE_SOURCE_DIR}/build/program)
+add_test(NAME ignored COMMAND sh -c "seq 10000; ${CMAKE_SOURCE_DIR}/build/program faulty; true")
+add_test(NAME hidden COMMAND sh -c "${CMAKE_SOURCE_DIR}/build/program faulty 2>/dev/null | grep done")
+set_tests_properties(clean ignored hidden PROPERTIES LABELS unit)
+"""
+# With an argument it has a data race, an integer overflow and a use after free.
+FAULTY_PROGRAM = """
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+int shared = 2147483647, written;
+void* add(void* none) { ++shared; __atomic_store_n(&written, 1, __ATOMIC_RELAXED); return none; }
+int main(int count, char** words) {
+  if (count == 1) return 0;
+  pthread_t thread;
+  pthread_create(&thread, 0, add, 0);
+  while (!__atomic_load_n(&written, __ATOMIC_RELAXED)) {}
+  ++shared;
+  pthread_join(thread, 0);
+  char* freed = malloc(1);
+  free(freed);
+  printf("done %d", *freed);
+}
+"""
 
 
 def part(name, step, needs=""):
@@ -174,6 +202,20 @@ class Runner(unittest.TestCase):
         self.define(part("one", "Ctest('itest', 4)"))
         self.assertEqual(self.call(), (1, "2 passed, 1 failed, 1 skipped"))
         self.assertIn("release-itest: second try: needed its second try", self.said)
+
+    def test_a_sanitizer_report_fails_even_if_the_exit_code_is_ignored(self):
+        (self.root / "CMakeLists.txt").write_text(SANITIZED_TESTS)
+        subprocess.run(["cmake", "-B", "build/sanitized"], cwd=self.root, check=True, capture_output=True)
+        self.define(*(part(name, f"Ctest('unit', 1, only={name!r}, preset='sanitized')")
+                      for name in ("clean", "ignored", "hidden")))
+        for sanitizer, report in (("thread", "data race"), ("address", "heap-use-after-free"), ("undefined", "integer overflow")):
+            with self.subTest(sanitizer):
+                subprocess.run(["gcc", f"-fsanitize={sanitizer}", "-fno-sanitize-recover=all", "-xc", "-", "-o", "build/program"],
+                               input=FAULTY_PROGRAM, text=True, cwd=self.root, check=True)
+                self.assertEqual(self.call("--part", "clean"), (0, "1 passed, 0 failed, 0 skipped"))
+                self.assertEqual(self.call("--part", "ignored"), (1, "1 passed, 1 failed, 0 skipped"))
+                self.assertIn(report, self.said)
+                self.assertEqual(self.call("--part", "hidden"), (1, "0 passed, 1 failed, 0 skipped"))
 
     def test_too_few_tests_fail(self):
         self.configure()

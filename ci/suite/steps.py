@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import time
 import xml.etree.ElementTree
@@ -17,6 +18,10 @@ from .results import Result, Status
 
 T = TypeVar("T")
 Share = tuple[int, int]  # (2, 5) is the second of five
+# UBSan prints no summary by default.
+SANITIZER_REPORT = re.compile(r"SUMMARY: \w+Sanitizer: .*|^\S+:\d+:\d+: runtime error: .*", re.MULTILINE)
+# A process stops at its first race, so that a test which hides the process's output fails too.
+TSAN_OPTIONS = f'halt_on_error=1 suppressions="{pathlib.Path(__file__).resolve().with_name("tsan.supp")}"'
 
 
 def share_of(items: Sequence[T], share: Share) -> list[T]:
@@ -73,6 +78,15 @@ def status_of(case: xml.etree.ElementTree.Element) -> Status:
     return "skipped" if status == "disabled" or message.startswith("SKIP_") else "failed"
 
 
+def sanitizer_reports(preset: str, folder: pathlib.Path, title: str) -> list[Result]:
+    """A report need not fail its test, because nobody may read the exit code of that process. A cell ends with SIGKILL."""
+    # Only this file has the whole output of the tests that passed.
+    log = folder / f"{title}-output.txt"
+    shutil.copy(f"build/{preset}/Testing/Temporary/LastTest.log", log)
+    reports = dict.fromkeys(SANITIZER_REPORT.findall(log.read_text(errors="replace")))
+    return [Result("failed", f"{title}: {report}", remark=f"see {log}") for report in reports]
+
+
 @dataclasses.dataclass(frozen=True)
 class Ctest:
     """The tests with one ctest label whose names match `only` and not `without`."""
@@ -105,7 +119,8 @@ class Ctest:
             return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
-        subprocess.run(["bash", "-c", '"$@" | tee "$0"', log, *self.command(chosen, junit)], check=True)
+        subprocess.run(["bash", "-c", '"$@" | tee "$0"', log, *self.command(chosen, junit)], check=True,
+                       env={**os.environ, "TSAN_OPTIONS": TSAN_OPTIONS})
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
         results = []
@@ -115,6 +130,8 @@ class Ctest:
             results.append(Result(status, f"{title}: {name}", float(case.get("time", 0)), remark))
         if len(results) != len(chosen):
             results.append(Result("failed", title, remark=f"ctest reported {len(results)} of {len(chosen)} tests"))
+        if self.preset != "release":
+            results += sanitizer_reports(self.preset, folder, title)
         return results
 
 
