@@ -109,7 +109,7 @@ std::string compare(const Kind& kind, std::uint64_t seed, Sums& sums) {
 void BM_Seeds(benchmark::State& state) {
   const Kind& kind = kinds()[static_cast<std::size_t>(state.range(0))];
   Sums sums;
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     for (std::uint64_t seed = 1; seed <= kind.seeds; ++seed) {
       const std::string wrong = compare(kind, seed, sums);
       if (wrong.empty()) continue;

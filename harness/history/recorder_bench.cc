@@ -48,7 +48,7 @@ void BM_Record(benchmark::State& state) {
   // Buffers are as large as they get after so many; what comes on top would grow with the run.
   constexpr std::int64_t kWarm = 100'000;
   double warm_mb = 0;
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     if (value == kWarm && state.thread_index() == 0) warm_mb = resident_mb();
     const std::uint64_t draw = random.next();
     ++value;
@@ -95,7 +95,7 @@ void BM_BytesAndLoad(benchmark::State& state) {
   }
   std::filesystem::remove(bench_file());
   if (!save_history(history, bench_file())) state.SkipWithError("cannot save");
-  for (auto _ : state) benchmark::DoNotOptimize(load_history(bench_file()));
+  for ([[maybe_unused]] auto _ : state) benchmark::DoNotOptimize(load_history(bench_file()));
   state.SetItemsProcessed(state.iterations() * kOperations);
   state.counters["bytes_per_op"] = static_cast<double>(std::filesystem::file_size(bench_file())) / kOperations;
   std::filesystem::remove(bench_file());

@@ -115,7 +115,7 @@ double milliseconds_of(Duration duration) {
 
 void chamber(benchmark::State& state) {
   const auto workload = http_get_workload({.endpoint = {.port = server_port()}});
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     ProcessNumbers numbers;
     OpenLoop loop(*workload, {.steps = {{static_cast<double>(state.range(0)), kLength}}}, nullptr, numbers);
     const double before = own_cpu_seconds();
@@ -181,7 +181,7 @@ void k6(benchmark::State& state) {
   if (path == nullptr || access(path, X_OK) != 0) {
     return state.SkipWithError("set CHAMBER_K6 to the path of k6 (go install go.k6.io/k6@v1.8.0)");
   }
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     const double start_up = run_k6(path, 1, std::chrono::seconds(1)).cpu_seconds;
     Figures figures = run_k6(path, state.range(0), kLength);
     if (figures.requests == 0) return state.SkipWithError("k6 did not run, or wrote no summary");

@@ -43,7 +43,7 @@ void BM_PageOfALargeRun(benchmark::State& state) {
   }
   Report report = test_report();
   std::size_t page_bytes = 0;
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     Result<Timeline> timeline = load_timeline(history);
     if (!timeline.ok()) {
       state.SkipWithError(timeline.error().message().c_str());
@@ -59,7 +59,7 @@ BENCHMARK(BM_PageOfALargeRun)->Arg(100'000)->Arg(10'000'000)->Unit(benchmark::kM
 
 void BM_CollectTimeline(benchmark::State& state) {
   const History history = test_history();
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     TimelineBuilder builder;
     for (const Operation& operation : history.operations) builder.add(operation);
     benchmark::DoNotOptimize(builder.finish(history));

@@ -68,7 +68,7 @@ void BM_Chamber(benchmark::State& state) {
   const std::int64_t before = memory_peak();
   CheckResult result = check_linearizable(history, options);
   state.counters["peak_mb"] = static_cast<double>(memory_peak() - before) / kMegabyte;
-  for (auto _ : state) benchmark::DoNotOptimize(result = check_linearizable(history, options));
+  for ([[maybe_unused]] auto _ : state) benchmark::DoNotOptimize(result = check_linearizable(history, options));
   state.SetLabel(
       fmt::format("{} {}", cases()[static_cast<std::size_t>(state.range(0))].name, to_string(result.judgement)));
   state.SetItemsProcessed(state.iterations() * static_cast<std::int64_t>(history.operations.size()));
@@ -78,7 +78,7 @@ void BM_Porcupine(benchmark::State& state) {
   constexpr double kLimitSeconds = 60;
   const auto index = static_cast<std::size_t>(state.range(0));
   PeerAnswer answer;
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     const auto given = ask_peer(history_of(index), Model::kRegister, kLimitSeconds);
     if (!given) {
       state.SkipWithError("CHAMBER_PORCUPINE names no program that answers");

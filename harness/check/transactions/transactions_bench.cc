@@ -115,7 +115,7 @@ void BM_Transactions(benchmark::State& state) {
   options.limits.memory_bytes = std::size_t{4} << 30;
   CheckResult result;
   std::int64_t peak = 0;
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     state.PauseTiming();
     reset_memory_peak();
     const std::int64_t before = memory_peak();

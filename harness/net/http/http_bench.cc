@@ -18,7 +18,7 @@ std::optional<Response> answer(const Request&) {
 }
 
 void call_all(benchmark::State& state, Client& client, bool keep) {
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     if (!keep) client.drop_idle();
     const Exchange response = client.call({}, soon());
     if (!response) return state.SkipWithError(response.error().message().c_str());
@@ -60,7 +60,7 @@ void parse_response(benchmark::State& state) {
       "HTTP/1.1 200 OK\r\nCache-Control: no-store\r\nContent-Type: application/json\r\nStrict-Transport-Security: "
       "max-age=31536000; includeSubDomains\r\nDate: Sat, 21 Nov 2026 12:00:00 GMT\r\nContent-Length: 100\r\n\r\n" +
       std::string(100, 'x');
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     MessageParser parser = MessageParser::for_response();
     if (!parser.feed(text)) return state.SkipWithError("not parsed");
     benchmark::DoNotOptimize(parser.take_response());
@@ -69,7 +69,7 @@ void parse_response(benchmark::State& state) {
 
 void sign_request(benchmark::State& state) {
   const SigningCredentials credentials{"access", "secret-secret"};
-  for (auto _ : state) {
+  for ([[maybe_unused]] auto _ : state) {
     Request request{.method = "PUT", .target = "/bucket/key", .headers = {{"Host", "minio-0:9000"}}, .body = "value"};
     if (!sign_v4(request, credentials, {})) return state.SkipWithError("not signed");
     benchmark::DoNotOptimize(request);
