@@ -41,7 +41,15 @@ KIND_LANDING = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|
 CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
 # Servers that may have to be compiled, by substrate and family. As needs, they do not count toward the time limit.
 DEPLOYMENT_SERVERS = needs.servers("vault@1.21.0 vault@1.21.1 opentofu")
+MONITORING_SERVERS = needs.servers("mailpit prometheus alertmanager blackbox-exporter")
+KMS = needs.servers("local-kms")
+TRACK_RECORD_SERVERS = needs.servers(
+    "patroni@3.0.3 patroni@3.0.4 patroni@3.1.0 patroni@3.1.1 vault@2.0.1 minio@RELEASE.2025-01-20T14-49-07Z")
 COMPILED_SERVERS = {
+    "local-seal": (KMS,),
+    "kind-seal": (KMS,),
+    "local-latency": (MONITORING_SERVERS,),
+    "kind-latency": (MONITORING_SERVERS,),
     "local-deployment": (DEPLOYMENT_SERVERS,),
     "kind-deployment": (DEPLOYMENT_SERVERS, CONTROLLERS),
     "kind-delivery": (CONTROLLERS,),
@@ -106,10 +114,11 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
 
 def server_parts() -> Iterator[Part]:
     yield Part("integration-long", "the long tests with real servers",
-               (*WITH_SERVERS, needs.servers("opentofu mailpit prometheus alertmanager blackbox-exporter")),
+               (*WITH_SERVERS, needs.servers("opentofu"), MONITORING_SERVERS),
                (Ctest("night", 11),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
-    yield Part("track-record", "upstream bugs on affected and unaffected releases", WITH_SERVERS, (Matrix("track-record"),))
+    yield Part("track-record", "upstream bugs on affected and unaffected releases", (*WITH_SERVERS, TRACK_RECORD_SERVERS),
+               (Matrix("track-record"),))
     count = 5
     for name, (number, _) in shares("release-matrix", count):
         yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,

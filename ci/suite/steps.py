@@ -120,7 +120,7 @@ class Ctest:
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
         subprocess.run(["bash", "-c", '"$@" | tee "$0"', log, *self.command(chosen, junit)], check=True,
-                       env={**os.environ, "TSAN_OPTIONS": TSAN_OPTIONS})
+                       env={**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"})
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
         results = []
