@@ -15,6 +15,8 @@ kubeadmConfigPatches:
   - |
     kind: ClusterConfiguration
     etcd: {local: {extraArgs: {unsafe-no-fsync: "true"}}}
+    # cluster_config() in fixtures/kind/cluster/cluster.cc has the reason.
+    scheduler: {extraArgs: {pod-max-in-unschedulable-pods-duration: 5s}}
     apiServer:
       extraArgs:
         audit-policy-file: /kind/audit-policy.yaml
