@@ -37,6 +37,10 @@ def build(preset: str) -> Need:
     return commands(f"Build for {preset}", f"ci/build --preset {preset} sanitized")
 
 
+def toolchain(name: str) -> Need:
+    return commands(f"Build with the toolchain {name}", f"ci/toolchains --no-tests {name}")
+
+
 def stop_docker() -> None:
     """Unless somebody else has begun to use it."""
     if others := output("bash", "-c", 'eval "$(ci/docker env)" && docker ps --format {{.Names}}').split():

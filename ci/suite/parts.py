@@ -164,7 +164,7 @@ def code_parts() -> Iterator[Part]:
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
     for toolchain in ("debian13", "gcc13", "clang"):
-        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (),
+        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (needs.toolchain(toolchain),),
                    (Command(f"ci/toolchains {toolchain}"),))
 
 
