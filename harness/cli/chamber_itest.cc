@@ -108,6 +108,24 @@ TEST_F(ChamberTest, IsInconclusiveWhenTheLeaderIsNotHit) {
   EXPECT_EQ(check_of(json_of(only_folder() / "verdict.json"), "roles_changed").at("judgement"), "inconclusive");
 }
 
+TEST_F(ChamberTest, ARefusedSealLeavesTheLeaderUnsealed) {
+  const std::string scenario = write("seal.yaml", R"(about: Standbys with auto-unseal cannot be sealed.
+stack: {vault: {nodes: 3, seal: transit}}
+load: [{workload: vault.register, rate: 50/s}]
+faults: [{at: 1s, do: vault.seal, target: vault.all, for: 1s}]
+duration: 4s
+checks: [{linearizable: vault.register}]
+)");
+  const Ended run = chamber({"run", scenario, "--out", root_ / "seal"});
+  EXPECT_EQ(run.code, 4) << run.out << run.err;
+  EXPECT_THAT(text_of(root_ / "seal/verdict.json"), HasSubstr("set stack.vault.seal to shamir"));
+  // Another node takes over from a sealed leader.
+  for (const char* const log : {"seal/logs/vault-1.vault.log", "seal/logs/vault-2.vault.log"}) {
+    EXPECT_THAT(text_of(root_ / log),
+                testing::AllOf(HasSubstr("entering standby mode"), Not(HasSubstr("acquired lock"))));
+  }
+}
+
 TEST_F(ChamberTest, NotesWhenALoadHasNoServerAtAll) {
   const std::string scenario = write("none.yaml", R"(about: One node stands still, then all do, then all are gone.
 stack: {vault: 3}
