@@ -410,7 +410,8 @@ tl::unexpected<Error> stopped() {
 }  // namespace
 
 Result<std::unique_ptr<Forwarder>> Forwarder::start() {
-  return std::unique_ptr<Forwarder>(new Forwarder(CHAMBER_TRY(Loop::start())));
+  std::unique_ptr<Loop> loop = CHAMBER_TRY(Loop::start());
+  return std::unique_ptr<Forwarder>(new Forwarder(std::move(loop)));
 }
 
 Result<Forwarder::Id> Forwarder::add(Fd listener, const SocketAddress& target) {
