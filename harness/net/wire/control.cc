@@ -110,7 +110,7 @@ std::uint32_t Loop::add_slot(const std::string& name) {
 
 Result<void> Loop::remove_node(const std::string& name) {
   CHAMBER_CHECK(check_names({name}));
-  const std::uint32_t slot = *slot_of(name);
+  const std::uint32_t slot = slot_of(name).value();
   if (!nodes_[slot]->port) return fail(ErrorKind::kInput, "{} was removed from the wire already", name);
   detach(slot);
   return {};
