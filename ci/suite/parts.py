@@ -159,7 +159,7 @@ def code_parts() -> Iterator[Part]:
         chosen = share_of(fuzzers(), share)
         yield Part(name, f"{len(chosen)} fuzzers, a minute each", (PACKAGES, needs.FUZZERS),
                    tuple(Command(f"ci/fuzz {fuzzer}") for fuzzer in chosen))
-    for name, (number, count) in shares("analyzer", 4):
+    for name, (number, count) in shares("analyzer", 8):
         yield Part(name, "clang-tidy with the static analyzer, on a share of all files", (PACKAGES,),
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
