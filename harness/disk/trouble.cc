@@ -46,7 +46,9 @@ Troubles::Fate Troubles::meet(DiskCall kind, const std::function<Call()>& later)
     return Fate::kFails;
   }
   if (!trouble_.hangs && trouble_.add == Duration::zero()) return Fate::kGoesOn;
-  waiting_.push_back({trouble_.hangs ? until_ : std::min(until_, now() + trouble_.add), later()});
+  Waiting& waiting = waiting_.emplace_back();
+  waiting.until = trouble_.hangs ? until_ : std::min(until_, now() + trouble_.add);
+  waiting.call = later();
   changed_.notify_one();
   return Fate::kWaits;
 }
