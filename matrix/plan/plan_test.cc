@@ -104,7 +104,7 @@ std::vector<std::string> ids(const Plan& plan) {
   return ids;
 }
 
-const Case& test(const Plan& plan, const std::string& id) {
+const Case& test(const Plan& plan, std::string_view id) {
   const auto found = std::find_if(plan.cases.begin(), plan.cases.end(), [&](const Case& one) { return one.id == id; });
   EXPECT_NE(found, plan.cases.end()) << id;
   static const Case none;
