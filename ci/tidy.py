@@ -119,7 +119,8 @@ class Tidy:
         program = shutil.which("clang-tidy-22") or shutil.which("clang-tidy")
         if program is None:
             sys.exit("clang-tidy is not installed: run ci/deps --tests")
-        self.command = [program, "--quiet", f"--config-file={RULES}", *([] if analyzer else ["--checks=-clang-analyzer-*"])]
+        self.command = [program, "--quiet", f"--config-file={RULES}"]
+        self.analyzer = analyzer
         self.compiler = pathlib.Path(program).resolve().with_name("clang++")
         self.flags, self.deadline = flags, deadline
         self.precompiled: dict[bool, pathlib.Path] = {}
@@ -146,16 +147,18 @@ class Tidy:
     def findings_in(self, unit: Unit) -> list[str] | None:
         """None when the time ran out."""
         inputs = [self.settings, [text_of(file) for file in (*unit.sources, *sorted(unit.headers))]]
-        mark = self.clean / hashlib.sha256(json.dumps(inputs).encode()).hexdigest()
-        if mark.exists():
+        passed_all_checks = self.clean / hashlib.sha256(json.dumps(inputs).encode()).hexdigest()
+        mark = passed_all_checks if self.analyzer else passed_all_checks.with_suffix(".no-analyzer")
+        if mark.exists() or passed_all_checks.exists():
             return []
         text, origins = unit.joined()
         file = (BUILD / "units" / unit.sources[0]).resolve()
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text, encoding="utf-8")
         header = self.precompiled_header(for_tests=unit.sources[0].endswith("test.cc"))
+        checks = [] if self.analyzer else ["--checks=-clang-analyzer-*"]
         try:
-            done = subprocess.run([*self.command, file, "--", *self.flags, "-include-pch", header], capture_output=True,
+            done = subprocess.run([*self.command, *checks, file, "--", *self.flags, "-include-pch", header], capture_output=True,
                                   text=True, timeout=self.deadline - time.monotonic())
         except subprocess.TimeoutExpired:
             return None

@@ -70,6 +70,10 @@ class Tidy(unittest.TestCase):
         self.expect(0, "0 findings", "--changed")
         self.expect(1, "a/two.cc:3:12: error: Division by zero", "--analyzer", "1/1")
 
+    def test_a_unit_that_passed_with_the_analyzer_is_not_checked_again_without_it(self):
+        self.expect(0, "0 findings", "--analyzer", "1/1")
+        self.expect(0, "2 of 2 units checked", minutes="0")
+
     def test_a_header_that_nothing_includes_fails(self):
         self.commit({"a/unused.h": "#pragma once\n"})
         self.expect(1, "a/unused.h: no source file includes it", "--changed")
