@@ -23,6 +23,7 @@ bool sleep_until(Instant until, const std::stop_token& stop) {
 Result<void> eventually(const Wait& wait, const std::function<Result<void>()>& attempt) {
   const Instant began = now();
   Duration pause = wait.pause_first;
+  std::string cause;  // the last error that was not a timeout
   while (true) {
     Result<void> outcome = attempt();
     if (outcome) return {};
@@ -30,9 +31,12 @@ Result<void> eventually(const Wait& wait, const std::function<Result<void>()>& a
     if (kind != ErrorKind::kUnavailable && kind != ErrorKind::kTimeout && kind != ErrorKind::kSystem) {
       return tl::unexpected(outcome.error().context("waiting for " + wait.what));
     }
+    if (kind != ErrorKind::kTimeout) cause = outcome.error().message();
     if (wait.deadline.expired()) {
-      return fail(ErrorKind::kTimeout, "waited {} for {}; last seen: {}", human(now() - began), wait.what,
-                  outcome.error().message());
+      // The last attempt often times out only because the wait has no time left for it.
+      const std::string earlier = kind == ErrorKind::kTimeout && !cause.empty() ? "; earlier: " + cause : "";
+      return fail(ErrorKind::kTimeout, "waited {} for {}; last seen: {}{}", human(now() - began), wait.what,
+                  outcome.error().message(), earlier);
     }
     if (!sleep_until(std::min(now() + pause, wait.deadline.at()), wait.stop)) {
       return fail(ErrorKind::kInterrupted, "interrupted while waiting for {}; last seen: {}", wait.what,

@@ -128,6 +128,16 @@ TEST(Eventually, ShowsWhatItWaitedForAndTheLastState) {
   EXPECT_THAT(outcome.error().message(), HasSubstr(fmt::format("attempt {}", calls)));
 }
 
+TEST(Eventually, KeepsTheCauseWhenTheLastAttemptTimesOut) {
+  int calls = 0;
+  const auto outcome = eventually({"the gate", Deadline::in(std::chrono::milliseconds(300))}, [&]() -> Result<void> {
+    if (++calls == 1) return fail(ErrorKind::kUnavailable, "it is locked");
+    return fail(ErrorKind::kTimeout, "no answer");
+  });
+  ASSERT_FALSE(outcome);
+  EXPECT_THAT(outcome.error().message(), HasSubstr("last seen: no answer; earlier: it is locked"));
+}
+
 TEST(Eventually, DoesNotWaitForWhatCannotComeAnyMore) {
   int calls = 0;
   const auto outcome = eventually({"the gate", soon()}, [&]() -> Result<void> {
