@@ -340,8 +340,7 @@ std::optional<Schedule::Ticket> OpenLoop::Engine::extension_ticket() {
   return Schedule::Ticket{kFirstOfTail + tail_taken_++, at};
 }
 
-// Those who are done with their last operation share the tail; the others are gone, and none is added. A ticket's time
-// is never past: what can't be done at the rate is not late but left out.
+// A ticket's time is never past: what can't be done at the rate is not late but left out.
 std::optional<Schedule::Ticket> OpenLoop::Engine::tail_ticket() {
   const Duration calm = std::max(kCalm, kCalmOperations * *tail_gap_);
   const std::lock_guard lock(mutex_);
@@ -349,6 +348,8 @@ std::optional<Schedule::Ticket> OpenLoop::Engine::tail_ticket() {
   const Duration at = std::max(tail_at_, since_begin);
   const bool restored = begin_.load() + at - last_failure_.load() >= calm && failing_kinds_.load() == 0;
   if (restored || at >= length() + options_.tail_most) return std::nullopt;
+  // A timeout can show after the idle workers have left. Without new ones, a few hung operations would stop the load.
+  closing_ = false;
   tail_at_ = at + *tail_gap_;
   return Schedule::Ticket{kFirstOfTail + tail_taken_++, at};
 }

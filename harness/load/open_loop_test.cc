@@ -112,6 +112,20 @@ TEST_F(OpenLoopTest, GoesOnAtTheSlowestRateWhileOneKindHasNotBeenServedAgain) {
   EXPECT_LE(performed, 160U);
 }
 
+TEST_F(OpenLoopTest, AddsClientsAgainWhenATimeoutShowsAfterTheSchedule) {
+  std::atomic<int> calls = 0;
+  ScriptedWorkload workload([&](const Invocation&, Deadline deadline) -> Reply {
+    if (++calls < 20) return {.outcome = Outcome::kOk};
+    EXPECT_TRUE(sleep_until(deadline.at(), {}));
+    return {.outcome = Outcome::kUnknown};
+  });
+  LoadOptions options = at_rate(100, milliseconds(200));
+  options.operation_timeout = milliseconds(500);
+  options.tail_most = milliseconds(1500);
+  // The rate gives 100 operations after the first timeout. The one client that was left could do 2.
+  EXPECT_GT(run(workload, options).counts.unknown, 30U);
+}
+
 TEST_F(OpenLoopTest, GoesOnNoLongerThanItMay) {
   ScriptedWorkload workload([](const Invocation&, Deadline) -> Reply { return {.outcome = Outcome::kUnknown}; });
   LoadOptions options = at_rate(100, milliseconds(200));
