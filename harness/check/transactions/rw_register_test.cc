@@ -191,9 +191,10 @@ bool promised(const Facts& facts, Isolation level) {
 }
 
 // Whether it is wrong under every order of all versions in which nobody wrote before what he had read.
-class EveryOrder {
+class EveryRegisterOrder {
  public:
-  EveryOrder(const Facts& facts, Isolation level) : facts_(facts), level_(level), known_(order_by_updates(facts)) {
+  EveryRegisterOrder(const Facts& facts, Isolation level)
+      : facts_(facts), level_(level), known_(order_by_updates(facts)) {
     for (const auto& [key, versions] : facts.versions) keys_.push_back(key);
   }
   bool is_wrong_under_each() { return from_key(0); }
@@ -295,7 +296,7 @@ TEST(RwRegister, WhatItCallsWrongIsWrongUnderEveryOrderOfVersions) {
       for (const Isolation level : kLevels) {
         const CheckResult result = check_rw_register(history, {.level = level});
         if (result.judgement == Judgement::kInconclusive) continue;
-        const bool expected = EveryOrder(facts, level).is_wrong_under_each();
+        const bool expected = EveryRegisterOrder(facts, level).is_wrong_under_each();
         const bool found = result.judgement == Judgement::kFail;
         counts[level].wrong += expected ? 1 : 0;
         counts[level].found += found ? 1 : 0;
