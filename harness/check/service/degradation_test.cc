@@ -88,6 +88,25 @@ TEST(Recovery, CountsFromWhereTheHarmWasLifted) {
   EXPECT_EQ(judge(10'000, std::chrono::seconds(30)).judgement, Judgement::kInconclusive) << "its end was not seen";
 }
 
+TEST(Recovery, OneSlowOperationAtTheEdgeOfAPauseIsNoRelapse) {
+  HistoryBuilder builder = with_queue_after_fault(4000);
+  builder.add("w", 1, Function::kRead, 0, 1, 10'000, 10'400);
+  builder.add("w", 1, Function::kRead, 0, 1, 11'990, 12'400);
+  for (std::int64_t at = 12'000; at < 13'000; at += 10) builder.add("w", 1, Function::kRead, 0, 1, at, at + 2);
+  const RecoveryOptions options{.workload = "w", .slower_than = milliseconds(100), .at_most = milliseconds(1000)};
+  const CheckResult result = check_recovery(builder.history(), options);
+  EXPECT_EQ(result.judgement, Judgement::kPass) << result.summary;
+  for (std::int64_t at = 13'000; at < 13'030; at += 10) builder.add("w", 1, Function::kRead, 0, 1, at, at + 400);
+  EXPECT_EQ(check_recovery(builder.history(), options).judgement, Judgement::kFail) << "3 of 50 are more than 5 %";
+}
+
+TEST(Recovery, OneFastOperationAtTheEndIsNoRecovery) {
+  HistoryBuilder builder = with_queue_after_fault(10'000);
+  builder.add("w", 1, Function::kRead, 0, 1, 10'000, 10'002);
+  const RecoveryOptions options{.workload = "w", .slower_than = milliseconds(100), .at_most = milliseconds(30'000)};
+  EXPECT_EQ(check_recovery(builder.history(), options).judgement, Judgement::kInconclusive);
+}
+
 TEST(Capacity, TheKneeIsTheLastStepBeforeTheFirstThatIsTooMuch) {
   HistoryBuilder builder;
   builder.event(0, EventKind::kLoadStart, "w");

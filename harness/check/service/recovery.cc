@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 #include <vector>
 
 #include "harness/check/service/outage.h"
@@ -18,9 +19,37 @@ struct Slice {
   Duration longest{};
 };
 
+using SortedOperations = std::span<const Operation* const>;  // by intended start
+
+SortedOperations within(SortedOperations all, Instant from, Duration length) {
+  return {std::ranges::lower_bound(all, from, {}, &Operation::intended),
+          std::ranges::lower_bound(all, from + length, {}, &Operation::intended)};
+}
+
+// Where the load ends, pauses or resumes, a slice can hold so few operations that one of them would decide.
+SortedOperations widened(SortedOperations all, SortedOperations slice, Duration length) {
+  const SortedOperations earlier = within(all, slice.back()->intended - length + Duration(1), length);
+  const SortedOperations later = within(all, slice.front()->intended, length);
+  const SortedOperations fuller = later.size() > earlier.size() ? later : earlier;
+  return 4 * fuller.size() >= 5 * slice.size() ? fuller : slice;
+}
+
+Slice count(const History& history, SortedOperations operations, Duration slower_than) {
+  Slice slice{.all = operations.size()};
+  for (const Operation* operation : operations) {
+    if (operation->end != kNever) slice.longest = std::max(slice.longest, latency(*operation));
+    if (!served(history, *operation)) {
+      ++slice.failed;
+    } else if (latency(*operation) > slower_than) {
+      ++slice.slow;
+    }
+  }
+  return slice;
+}
+
 bool is_bad(const Slice& slice, double share) {
   const double good = static_cast<double>(slice.all - slice.failed - slice.slow);
-  return slice.all > 0 && good < share * static_cast<double>(slice.all);
+  return good < share * static_cast<double>(slice.all);
 }
 
 }  // namespace
@@ -35,37 +64,30 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     return result;
   }
   const Instant lifted = undone->at;
-  std::vector<Slice> slices;
-  for (const Operation* operation : operations_of(history, options.workload)) {
-    if (operation->intended < lifted || operation->final) continue;
-    ++result.operations;
-    const auto index = static_cast<std::size_t>((operation->intended - lifted) / options.slice);
-    if (index >= slices.size()) slices.resize(index + 1);
-    Slice& slice = slices[index];
-    ++slice.all;
-    if (operation->end != kNever) slice.longest = std::max(slice.longest, latency(*operation));
-    if (!served(history, *operation)) {
-      ++slice.failed;
-    } else if (latency(*operation) > options.slower_than) {
-      ++slice.slow;
-    }
-  }
+  std::vector<const Operation*> after = operations_of(history, options.workload);
+  std::erase_if(after, [&](const Operation* operation) { return operation->intended < lifted || operation->final; });
+  std::ranges::sort(after, {}, &Operation::intended);
+  result.operations = after.size();
   if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
     result.summary = fmt::format("{} operations after the fault are too few to judge", result.operations);
     return result;
   }
   Duration observed{};
   Slice sum;
-  for (std::size_t i = 0; i < slices.size(); ++i) {
-    const Slice& slice = slices[i];
+  bool back = false;
+  for (std::size_t next = 0; next < after.size();) {
+    const Duration from = (after[next]->intended - lifted) / options.slice * options.slice;
+    const SortedOperations own = within(after, lifted + from, options.slice);
+    next += own.size();
+    const Slice slice = count(history, own, options.slower_than);
     sum.failed += slice.failed;
     sum.slow += slice.slow;
-    if (!is_bad(slice, options.share)) continue;
-    observed = options.slice * static_cast<std::int64_t>(i + 1);
+    back = !is_bad(count(history, widened(after, own, options.slice), options.slower_than), options.share);
+    if (back || !is_bad(slice, options.share)) continue;
+    observed = from + options.slice;
     if (result.evidence.size() == kMostEvidence) continue;
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
-                                          human(options.slice * static_cast<std::int64_t>(i)), slice.failed, slice.all,
-                                          slice.slow, human(slice.longest)));
+                                          human(from), slice.failed, slice.all, slice.slow, human(slice.longest)));
   }
   // A rare kind of operation that stays down is too small a share to make a slice bad.
   const OutageOptions slow{.slower_than = options.slower_than};
@@ -75,7 +97,6 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     result.evidence.push_back(
         fmt::format("no {} operation succeeded in time until {} after it", to_string(*outage.kind), human(observed)));
   }
-  const bool back = !is_bad(slices.back(), options.share);
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};
   result.summary = fmt::format(
       "recovered {} after the fault was removed; until the end of the load {} operations failed and {} took longer "

@@ -20,7 +20,10 @@ struct RecoveryOptions {
 };
 
 // Operations are put into slices by their intended start; a slice is bad when fewer than `share` of it were served
-// within `slower_than`. The last slice being bad means that the end was not seen: never a pass.
+// within `slower_than`.
+//
+// A slice is sparse if a window of the same length that starts or ends with its operations holds a quarter more. It is
+// then bad only if that window is bad too. A run never passes if its last slice (or, if sparse, that window) is bad.
 [[nodiscard]] CheckResult check_recovery(const History& history, const RecoveryOptions& options);
 
 }  // namespace chamber

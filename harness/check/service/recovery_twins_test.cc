@@ -16,6 +16,18 @@ namespace {
 
 using std::chrono::milliseconds;
 
+// The operations by which a sparse slice is judged, or those of the slice itself.
+Operations window_of(const Operations& slice, const Operations& all, Duration length) {
+  Operations earlier;
+  Operations later;
+  for (const Operation& one : all) {
+    if (one.intended <= slice.back().intended && slice.back().intended - one.intended < length) earlier.push_back(one);
+    if (one.intended >= slice.front().intended && one.intended - slice.front().intended < length) later.push_back(one);
+  }
+  if (4 * std::max(earlier.size(), later.size()) < 5 * slice.size()) return slice;
+  return later.size() > earlier.size() ? later : earlier;
+}
+
 TEST(Recovery, AgreesWithItsTwin) {
   expect_agreement([](Random& random, const History& history) {
     const std::int64_t slice = 1 + static_cast<std::int64_t>(random.below(12));
@@ -34,25 +46,29 @@ TEST(Recovery, AgreesWithItsTwin) {
       if (lifted && operation.intended >= *lifted && !operation.final) after.push_back(operation);
     }
     const auto slice_of = [&](const Operation& operation) { return (operation.intended - *lifted) / options.slice; };
-    std::int64_t last = 0;
+    const auto is_bad = [&](const Operations& operations) {
+      return 2 * std::ranges::count_if(operations,
+                                       [&](const Operation& one) {
+                                         return was_served(history, one) &&
+                                                one.end - one.intended <= options.slower_than;
+                                       }) <
+             std::ssize(operations);
+    };
+    std::ranges::sort(after, {}, &Operation::intended);
+    bool back = false;
     std::int64_t last_bad = -1;
     for (const Operation& one : after) {
-      int all = 0;
-      int good = 0;
-      for (const Operation& other : after) {
-        if (slice_of(other) != slice_of(one)) continue;
-        ++all;
-        good += was_served(history, other) && other.end - other.intended <= options.slower_than ? 1 : 0;
-      }
-      last = std::max(last, slice_of(one));
-      if (2 * good < all) last_bad = std::max(last_bad, slice_of(one));
+      Operations own = after;
+      std::erase_if(own, [&](const Operation& other) { return slice_of(other) != slice_of(one); });
+      back = !is_bad(window_of(own, after, options.slice));
+      if (!back && is_bad(own)) last_bad = slice_of(one);
     }
     Judgement expected = pass_if((last_bad + 1) * options.slice <= options.at_most);
     for (const Outage& outage :
          find_downtime(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
       if (lifted && outage.kind && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
     }
-    if (expected == Judgement::kPass && last_bad == last) expected = Judgement::kInconclusive;
+    if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
     if (after.empty() || after.size() < options.least_operations) expected = Judgement::kInconclusive;
     return Answers{check_recovery(history, options), expected};
   });
