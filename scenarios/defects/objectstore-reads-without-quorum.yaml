@@ -12,6 +12,7 @@ checks:
   - {no_lost_acks: objectstore.put_get}
   - {availability: objectstore.put_get, at_least: 90%, what: reads, when: fault}
   - {errors: objectstore.put_get, never: denied object}
+  - {recovery: objectstore.put_get, slower_than: 1s, share: 80%, at_most: 20s}  # as in failover/objectstore-quorum-lost
 known_defects:
   - server: minio
     versions: ">=RELEASE.2025-01-20T14-49-07Z, <=RELEASE.2025-09-07T16-13-09Z"
