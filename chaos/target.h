@@ -31,4 +31,9 @@ struct TargetContext {
 // At least one node; kUnavailable when nobody has the role now, kInput when the target makes no sense in this cell.
 Result<std::vector<std::string>> resolve_target(std::string_view target, const TargetContext& context, Random& random);
 
+// The nodes of a network fault's `to`, without its `targets`. A draw that picks only targets is repeated among the
+// other nodes. The result has at least one node; kUnavailable when none is left.
+Result<std::vector<std::string>> resolve_other_end(std::string_view to, const std::vector<std::string>& targets,
+                                                   const TargetContext& context, Random& random);
+
 }  // namespace chamber

@@ -25,6 +25,11 @@ class TargetTest : public testing::Test {
     Random random(seed);
     return resolve_target(target, {nodes_, [this](std::string_view) { return leader_; }}, random);
   }
+  Result<std::vector<std::string>> other_end(std::string_view to, const std::vector<std::string>& targets,
+                                             std::uint64_t seed = 1) {
+    Random random(seed);
+    return resolve_other_end(to, targets, {nodes_, [this](std::string_view) { return leader_; }}, random);
+  }
 
   std::vector<NodeSpec> nodes_;
   Result<std::vector<std::string>> leader_ = std::vector<std::string>{"vault-1"};
@@ -77,6 +82,24 @@ TEST_F(TargetTest, AListResolvesToTheNodesOfAllItsMembers) {
 TEST_F(TargetTest, AListFailsWhenOneMemberHasNoNode) {
   leader_ = std::vector<std::string>{};
   EXPECT_EQ(resolve("postgres-0, vault.leader").error().kind(), ErrorKind::kUnavailable);
+}
+
+TEST_F(TargetTest, TheOtherEndHasNoTargetAndIsNeverEmpty) {
+  EXPECT_THAT(other_end("vault.all", {"vault-1"}).value(), ElementsAre("vault-0", "vault-2"));
+  for (const char* to : {"vault.leader", "vault-1", "postgres.one", "vault.leader, postgres.all"}) {
+    const auto nodes = other_end(to, {"vault-1", "postgres-0"});
+    ASSERT_FALSE(nodes) << to;
+    EXPECT_EQ(nodes.error().kind(), ErrorKind::kUnavailable);
+  }
+}
+
+TEST_F(TargetTest, TheOtherEndIsDrawnAgainOnlyWhenItIsATarget) {
+  for (std::uint64_t seed = 0; seed < 50; ++seed) {
+    EXPECT_THAT(other_end("vault.minority", {"vault-0", "vault-2"}, seed).value(), ElementsAre("vault-1"));
+    const std::string first = resolve("vault.one", seed)->front();
+    EXPECT_THAT(other_end("vault.one", {first}, seed).value(), ElementsAre(testing::Ne(first)));
+    EXPECT_THAT(other_end("vault.one", {first == "vault-0" ? "vault-1" : "vault-0"}, seed).value(), ElementsAre(first));
+  }
 }
 
 }  // namespace

@@ -221,6 +221,27 @@ class Validation {
                                        "upgrade for each component",
                                        fmt::join(components, " and ")));
     }
+    need_other_end(fault);
+  }
+
+  // Whether the nodes of `name` are among those of `target` in every run.
+  [[nodiscard]] bool is_always_in(const std::string& name, const std::string& target) const {
+    const std::string component = component_named_by(target);
+    if (component_named_by(name) != component) return false;
+    if (target == component + ".all" || stack_.nodes(component) == 1) return true;
+    return name == target && !name.ends_with(".one") && !name.ends_with(".minority") && !name.ends_with(".majority");
+  }
+
+  void need_other_end(const FaultEntry& fault) {
+    const auto* const to = fault.parameters.find("to");
+    if (to == nullptr) return;
+    const std::vector<std::string> targets = targets_in(**fault.target);
+    for (const std::string& name : targets_in(to_text(**to))) {
+      if (std::ranges::none_of(targets, [&](const std::string& one) { return is_always_in(name, one); })) return;
+    }
+    mistakes_.add(to->source,
+                  "every node of `to` is also a target in this stack, so no link is left; name another node in `to`, "
+                  "or fewer nodes in `target`");
   }
 
   void need_nodes(const std::string& component, std::int64_t least, const std::string& by, const Source& where) {

@@ -79,6 +79,10 @@ Result<WrongTime> wrong_time(const language::Parameters& parameters, Platform& p
   return time;
 }
 
+TargetContext target_context(Platform& platform) {
+  return {platform.substrate().nodes(), [&platform](std::string_view role) { return platform.resolve(role); }};
+}
+
 HurtNodes hurt_nodes(const RunRequest& request) {
   std::map<std::string, std::int64_t> tolerates;
   for (const language::ResolvedComponent& component : request.plan.stack.components) {
@@ -215,12 +219,6 @@ std::vector<std::string> FaultSchedule::under_way() const {
   return under_way_;
 }
 
-Result<std::vector<std::string>> FaultSchedule::resolve(const std::string& target, Random& random) {
-  const TargetContext context{request_.platform.substrate().nodes(),
-                              [this](std::string_view role) { return request_.platform.resolve(role); }};
-  return resolve_target(target, context, random);
-}
-
 Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, const std::string& node) {
   Platform& platform = request_.platform;
   Upgrade upgrade{.to = CHAMBER_TRY(entry.parameters.get<std::string>("to")),
@@ -244,7 +242,9 @@ Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, con
 
 Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry& entry, std::size_t index) {
   Chosen chosen{.nodes = {}, .random = fault_random(request_.plan, index)};
-  if (entry.target) chosen.nodes = CHAMBER_TRY(resolve(**entry.target, chosen.random));
+  if (entry.target) {
+    chosen.nodes = CHAMBER_TRY(resolve_target(**entry.target, target_context(request_.platform), chosen.random));
+  }
   return chosen;
 }
 
@@ -310,8 +310,7 @@ Result<std::unique_ptr<Fault>> FaultSchedule::make(const language::FaultEntry& e
     return make_fault(wanted, request_.platform.substrate());
   }
   if (const auto to = CHAMBER_TRY(entry.parameters.maybe<std::string>("to"))) {
-    wanted.others = CHAMBER_TRY(resolve(*to, random));
-    for (const std::string& target : wanted.targets) std::erase(wanted.others, target);
+    wanted.others = CHAMBER_TRY(resolve_other_end(*to, nodes, target_context(request_.platform), random));
   }
   if (const auto way = CHAMBER_TRY(entry.parameters.maybe<std::string>("direction"))) wanted.direction = *way;
   if (is_disk_fault(*entry.kind)) {

@@ -61,7 +61,6 @@ class FaultSchedule {
   Result<Chosen> resolve(const language::FaultEntry& entry, std::size_t index);
   // Nothing when the fault is not to be; why is in the history.
   std::optional<Chosen> choose(const language::FaultEntry& entry, std::size_t index);
-  Result<std::vector<std::string>> resolve(const std::string& target, Random& random);
   // The fault of an entry with its targets resolved; kUnavailable and kInput mean that it can't be done now.
   Result<std::unique_ptr<Fault>> make(const language::FaultEntry& entry, const std::vector<std::string>& nodes,
                                       Random& random);

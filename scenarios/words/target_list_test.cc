@@ -57,6 +57,22 @@ TEST(TargetList, EveryMemberIsValidated) {
               HasSubstr("write one upgrade for each component"));
 }
 
+TEST(TargetList, ALinkNeedsANodeThatIsNoTarget) {
+  const auto partition = [](const char* target, const char* to) {
+    return mistake_in_fault(fmt::format("{{to: {}, target: {}, at: 1s, do: partition, for: 2s}}", to, target));
+  };
+  const auto refused = testing::StartsWith("x.yaml:6:8: every node of `to` is also a target");
+  EXPECT_THAT(partition("postgres.all", "postgres.all"), refused);
+  EXPECT_THAT(partition("postgres.all", "postgres.primary"), refused);
+  EXPECT_THAT(partition("postgres.replica", "postgres.replica"), refused);
+  EXPECT_THAT(partition("[postgres-0, dcs.all]", "[dcs.one, postgres-0]"), refused);
+  EXPECT_THAT(partition("vault.one", "vault.all"), refused) << "the stack has one Vault node";
+  EXPECT_EQ(partition("postgres.primary", "postgres.all"), "");
+  EXPECT_EQ(partition("postgres.one", "postgres.one"), "");
+  EXPECT_EQ(partition("postgres.majority", "postgres.majority"), "");
+  EXPECT_EQ(partition("vault.all", "[vault.all, clients]"), "");
+}
+
 TEST(TargetList, EveryMemberCountsForWhatTheCellNeeds) {
   using testing::ElementsAre;
   const auto cell_for = [](const char* fault) { return cell_stack(plan_with_fault(fault).value()).value(); };
