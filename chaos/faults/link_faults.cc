@@ -24,8 +24,11 @@ struct Probe {
 
 class LinkHarm : public Fault {
  public:
-  LinkHarm(FaultRequest request, Substrate& substrate, std::vector<Probe> probes)
-      : request_(std::move(request)), links_(*substrate.links()), probes_(std::move(probes)) {}
+  LinkHarm(FaultRequest request, Substrate& substrate, std::vector<Probe> probes, bool with_api_server)
+      : request_(std::move(request)),
+        links_(*substrate.links()),
+        probes_(std::move(probes)),
+        with_api_server_(with_api_server) {}
 
   [[nodiscard]] std::string describe() const override {
     return fmt::format("{} {}{}", request_.kind, fmt::join(request_.targets, ", "), in_direction(request_.direction));
@@ -33,13 +36,13 @@ class LinkHarm : public Fault {
 
   Result<void> apply() override {
     CHAMBER_CHECK(measure_before());
+    std::vector<std::string> others = request_.others;
+    if (with_api_server_) others.emplace_back(kApiServerEnd);
     if (request_.direction != "in") {
-      ids_.push_back(
-          CHAMBER_TRY(links_.apply(request_.targets, request_.others, request_.link, request_.time_to_live)));
+      ids_.push_back(CHAMBER_TRY(links_.apply(request_.targets, others, request_.link, request_.time_to_live)));
     }
     if (request_.direction != "out") {
-      ids_.push_back(
-          CHAMBER_TRY(links_.apply(request_.others, request_.targets, request_.link, request_.time_to_live)));
+      ids_.push_back(CHAMBER_TRY(links_.apply(others, request_.targets, request_.link, request_.time_to_live)));
     }
     return {};
   }
@@ -64,6 +67,7 @@ class LinkHarm : public Fault {
   FaultRequest request_;
   Links& links_;
   std::vector<Probe> probes_;
+  bool with_api_server_;
   std::vector<LinkFaultId> ids_;
 };
 
@@ -240,9 +244,14 @@ std::vector<Probe> probes_between(const FaultRequest& request, const Substrate& 
 Result<std::unique_ptr<Fault>> make_link_fault(const FaultRequest& request, Substrate& substrate) {
   FaultRequest full = request;
   CHAMBER_CHECK(check_direction(full.direction));
+  bool with_api_server = false;
   if (full.others.empty()) {
     for (const NodeSpec& spec : substrate.nodes()) {
-      if (!contains(full.targets, spec.name)) full.others.push_back(spec.name);
+      if (!contains(full.targets, spec.name)) {
+        full.others.push_back(spec.name);
+      } else if (spec.api_uses.contains(ApiUse::kKeepsState)) {
+        with_api_server = true;
+      }
     }
   }
   if (full.others.empty()) return fail(ErrorKind::kInput, "{}: there is no node on the other side", full.kind);
@@ -253,16 +262,16 @@ Result<std::unique_ptr<Fault>> make_link_fault(const FaultRequest& request, Subs
   std::unique_ptr<Fault> fault;
   if (full.kind == "partition") {
     full.link = LinkRule{.drop = true};
-    fault = std::make_unique<Partition>(full, substrate, std::move(probes));
+    fault = std::make_unique<Partition>(full, substrate, std::move(probes), with_api_server);
   } else if (full.kind == "delay") {
     if (full.link.delay <= Duration::zero()) return fail(ErrorKind::kInput, "delay: add must be longer than 0s");
-    fault = std::make_unique<Delay>(full, substrate, std::move(probes));
+    fault = std::make_unique<Delay>(full, substrate, std::move(probes), with_api_server);
   } else if (full.kind == "loss") {
     if (full.link.loss <= 0) return fail(ErrorKind::kInput, "loss: share must be more than 0%");
-    fault = std::make_unique<Loss>(full, substrate, std::move(probes));
+    fault = std::make_unique<Loss>(full, substrate, std::move(probes), with_api_server);
   } else if (full.kind == "thin") {
     if (full.link.rate_bits_per_second == 0) return fail(ErrorKind::kInput, "thin: per_second must be more than 0");
-    fault = std::make_unique<Thin>(full, substrate, std::move(probes));
+    fault = std::make_unique<Thin>(full, substrate, std::move(probes), with_api_server);
   } else {
     return fail(ErrorKind::kInput, "there is no link fault '{}'", full.kind);
   }

@@ -64,6 +64,13 @@ class Scenarios(AttachCase):
         eventually("Patroni to apply it", require_no_synchronous_standby)
         self.expect(self.start_run("postgres-primary-host-lost"), 1, r"(?i)fail.*no_lost_acks")
 
+    def test_only_a_partition_without_to_cuts_off_the_api_server(self) -> None:
+        self.write_attach_file(namespaces=["database"])  # the replicas are then all the other nodes
+        fault = "do: partition, target: postgres.primary, for: 18s"
+        for to, check in ((", to: postgres.replica", "roles_kept"), ("", "roles_changed")):
+            self.owner.await_healthy()
+            self.expect(self.start_run(self.write_scenario(fault + to, 35, "postgres", f"{{{check}: postgres.primary}}")), 0)
+
     def test_pods_are_evicted_and_deleted_without_fault_containers(self) -> None:
         self.write_attach_file(faults="api")
         for fault in ("evict_pod", "delete_pod"):

@@ -131,7 +131,7 @@ def kubernetes_parts() -> Iterator[Part]:
     def tests(only: str, minimum: int, share: Share = (1, 1)) -> Ctest:
         return Ctest("kind", minimum, only=only, without=KIND_LANDING, share=share)
 
-    yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 11),))
+    yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 12),))
     yield Part("kind-platforms", "a team's own components and services", WITH_CLUSTER,
                (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 14),))
     yield Part("kind-controllers", "External Secrets, Flux and the ingress", (*WITH_SERVERS, CONTROLLERS, CLUSTER),

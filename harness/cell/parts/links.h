@@ -20,6 +20,10 @@ struct LinkCounters {
 
 using LinkFaultId = std::uint64_t;
 
+// On Kubernetes, one end of a fault may have this name beside its nodes. The fault then also affects the API server's
+// links to the nodes at the other end that keep their state in it, as it would affect their links to etcd.
+inline constexpr const char* kApiServerEnd = "the API server";
+
 // The links between nodes. The harness is the node "harness"; its links are left alone unless they are named.
 class Links {
  public:

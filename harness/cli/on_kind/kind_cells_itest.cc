@@ -51,6 +51,17 @@ TEST_F(KindCells, ADelayHoldsUpRequestsToAServiceAndTheirAnswers) {
   EXPECT_TRUE(nothing_more_than(before_));
 }
 
+TEST_F(KindCells, APrimaryThatIsPartitionedWithAnotherNodeLosesItsLock) {
+  const fs::path scenario = write("both.yaml",
+                                  "name: both\nabout: The primary cannot reach the API server.\n"
+                                  "stack: {vault: 1, postgres: 3}\n"
+                                  "load: [{workload: postgres.append, rate: 10/s, timeout: 2s}]\n"
+                                  "faults: [{at: 2s, do: partition, target: [postgres.primary, vault-0], for: 20s}]\n"
+                                  "duration: 35s\nchecks: [{roles_changed: postgres.primary}]\n");
+  const Ended run = chamber({"run", scenario, "--on", "kind"});
+  EXPECT_EQ(run.code, 0) << run.err << run.out;
+}
+
 TEST_F(KindCells, KubernetesEvictsPodsAsTheirBudgetLetsIt) {
   const Ended run = chamber({"run", "pod-evicted", "--on", "kind"});
   if (starved(run)) CHAMBER_LACKS(run.out);
