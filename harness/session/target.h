@@ -47,10 +47,10 @@ class Target {
   [[nodiscard]] Result<std::unique_ptr<OwnedCell>> start_cell(const StartCell& request, const Stack& stack,
                                                               const GivenServers& given,
                                                               const CellEvent& on_event) const;
-
- private:
   // The stack without the built-in controllers that the platform file replaces: they take long to build.
   [[nodiscard]] Stack to_supply(const Stack& asked) const;
+
+ private:
   Target(std::string on, const SubstrateLimits& substrate);
   // kInput when the platform's sources do not render, or deploy no known component.
   Result<void> require_platform() const;

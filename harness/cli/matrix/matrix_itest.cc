@@ -224,6 +224,28 @@ TEST_F(MatrixTest, ARunThatWasDeletedIsTold) {
   EXPECT_THAT(text_of(root_ / "merged/summary.md"), HasSubstr("no longer exists"));
 }
 
+TEST_F(MatrixTest, CasesOnKindGetTheServersThatTheBuiltNodeImageLacks) {
+  environment_["CHAMBER_CACHE"] = root_ / "cache";
+  environment_.erase("CHAMBER_NODE_IMAGE");
+  const std::string matrix = write("pods.yaml",
+                                   "name: pods\nabout: x\naxes: {environment: [as-written], configuration: [minimal], "
+                                   "substrate: [kind], scenario: [failover/ingress-survives-eviction, "
+                                   "failover/pooler-follows-switchover, deployment/vault-upgraded-node-by-node]}\n");
+  const std::string usual = chamber({"servers", "get", "--dry-run"}).out;
+  const std::vector<std::string> get{"servers", "get", "--dry-run", "--for", matrix};
+  EXPECT_EQ(chamber(get).out, usual) << "a cell on an official node image downloads its own servers";
+
+  fs::create_directories(root_ / "cache/images");
+  write("cache/images/node.json",
+        R"({"image": "chamber/node:1", "archive": "a", "kind": "k", "kubectl": "c", "kubernetes": "v1.34.4",
+            "servers": {"pgbouncer": {"version": "1.18.0", "source": "", "image": "p", "programs": {}}}})");
+  const Ended built = chamber(get);
+  EXPECT_EQ(built.out, usual + "traefik\nvault@1.21.0\nvault@1.21.1\n") << built.err;
+
+  write("cache/images/node.json", "{}");
+  EXPECT_EQ(chamber(get).out, usual) << "cases that cannot run do not stop the command";
+}
+
 TEST_F(MatrixTest, BadInputIsToldBeforeAnythingRuns) {
   for (const char* day : {"18.12.2026", "12/18/2026", "0", "2026-12-32", "2026-12-18 "}) {
     const Ended gate = chamber({"gate", root_, "--today", day});

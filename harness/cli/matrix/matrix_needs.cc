@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "fixtures/attach/attach_file.h"
+#include "fixtures/kind/cluster/image_supply.h"
+#include "fixtures/registry/registry.h"
 #include "fixtures/servers/catalogue.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/cell_stack.h"
@@ -51,6 +53,15 @@ void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std:
   }
 }
 
+Result<std::vector<std::string>> servers_for_pods(const Stack& stack, const std::string& on, Targets& targets) {
+  const auto surroundings = servers::Surroundings::of_process();
+  auto names = CHAMBER_TRY(kind::servers_to_get(settled(definitions(), stack, true), surroundings));
+  if (names.empty()) return names;
+  // A platform may bring its own controllers. It has to be rendered to find that out.
+  if (!targets.contains(on)) targets.emplace(on, CHAMBER_TRY(Target::parse(on)));
+  return kind::servers_to_get(targets.at(on).to_supply(stack), surroundings);
+}
+
 }  // namespace
 
 std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
@@ -85,11 +96,18 @@ bool attaches_to_platform(const matrix::Plan& plan) {
 Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const language::Catalogue& catalogue) {
   const auto known = CHAMBER_TRY(servers::Catalogue::open());
   std::set<std::string> servers;
+  Targets targets;
   for (const matrix::Case& test : plan.cases) {
     if (test.cannot) continue;
     const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue).context(test.id));
-    if (find_substrate(asked.on)->has(Capability::kPods)) continue;
-    add_extra_servers(CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id)), known, servers);
+    if (names_platform(asked.on) && attach::is_attach_file(asked.on)) continue;
+    const Stack stack = CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id));
+    if (find_substrate(asked.on)->has(Capability::kPods)) {
+      // After an error the case cannot run, which why_not_here() reports. The other cases still need their servers.
+      if (const auto names = servers_for_pods(stack, asked.on, targets)) servers.insert(names->begin(), names->end());
+    } else {
+      add_extra_servers(stack, known, servers);
+    }
   }
   return servers;
 }

@@ -23,7 +23,7 @@ using Targets = std::map<std::string, Target>;
 [[nodiscard]] Result<std::string> why_not_on_platform(const std::string& file, const language::Plan& plan,
                                                       Targets& targets);
 
-// The optional servers and the specific versions that the plan's local cases need. Cases on Kubernetes use images.
+// The optional servers and the specific versions that the plan's cases need on this machine.
 [[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,
                                                           const language::Catalogue& catalogue);
 
