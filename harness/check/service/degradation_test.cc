@@ -100,6 +100,16 @@ TEST(Recovery, OneSlowOperationAtTheEdgeOfAPauseIsNoRelapse) {
   EXPECT_EQ(check_recovery(builder.history(), options).judgement, Judgement::kFail) << "3 of 50 are more than 5 %";
 }
 
+TEST(Recovery, TwoGoodSlicesDoNotAddUpToARelapse) {
+  HistoryBuilder builder = with_queue_after_fault(4000);
+  for (std::int64_t at = 10'000; at < 10'800; at += 10) {
+    const bool slow = at >= 10'480 && at <= 10'500;  // 2 of 50, and 1 of the last 30
+    builder.add("w", 1, Function::kRead, 0, 1, at, at + (slow ? 101 : 2));
+  }
+  const RecoveryOptions options{.workload = "w", .slower_than = milliseconds(100), .at_most = milliseconds(1000)};
+  EXPECT_EQ(check_recovery(builder.history(), options).judgement, Judgement::kPass);
+}
+
 TEST(Recovery, OneFastOperationAtTheEndIsNoRecovery) {
   HistoryBuilder builder = with_queue_after_fault(10'000);
   builder.add("w", 1, Function::kRead, 0, 1, 10'000, 10'002);

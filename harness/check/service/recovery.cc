@@ -74,7 +74,7 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
   }
   Duration observed{};
   Slice sum;
-  bool back = false;
+  bool back = true;
   for (std::size_t next = 0; next < after.size();) {
     const Duration from = (after[next]->intended - lifted) / options.slice * options.slice;
     const SortedOperations own = within(after, lifted + from, options.slice);
@@ -82,8 +82,10 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     const Slice slice = count(history, own, options.slower_than);
     sum.failed += slice.failed;
     sum.slow += slice.slow;
+    const bool is_good = !is_bad(slice, options.share);
+    if (back && is_good) continue;
     back = !is_bad(count(history, widened(after, own, options.slice), options.slower_than), options.share);
-    if (back || !is_bad(slice, options.share)) continue;
+    if (back || is_good) continue;
     observed = from + options.slice;
     if (result.evidence.size() == kMostEvidence) continue;
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",

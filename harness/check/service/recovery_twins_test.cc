@@ -55,12 +55,12 @@ TEST(Recovery, AgreesWithItsTwin) {
              std::ssize(operations);
     };
     std::ranges::sort(after, {}, &Operation::intended);
-    bool back = false;
+    bool back = true;
     std::int64_t last_bad = -1;
     for (const Operation& one : after) {
       Operations own = after;
       std::erase_if(own, [&](const Operation& other) { return slice_of(other) != slice_of(one); });
-      back = !is_bad(window_of(own, after, options.slice));
+      back = (back && !is_bad(own)) || !is_bad(window_of(own, after, options.slice));
       if (!back && is_bad(own)) last_bad = slice_of(one);
     }
     Judgement expected = pass_if((last_bad + 1) * options.slice <= options.at_most);
