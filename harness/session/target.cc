@@ -1,5 +1,6 @@
 #include "harness/session/target.h"
 
+#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/registry/registry.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/drivers/driver.h"
@@ -91,6 +92,15 @@ Stack Target::to_supply(const Stack& asked) const {
       stack.instances.at(found.component).servers.clear();
   }
   return stack;
+}
+
+Result<std::vector<std::string>> Target::servers_for_pods(const Stack& stack) const {
+  const auto surroundings = servers::Surroundings::of_process();
+  auto names = CHAMBER_TRY(kind::servers_to_get(settled(definitions(), stack, true), surroundings));
+  if (names.empty() || !platform_) return names;
+  // A platform may bring its own controllers. It has to be rendered to find that out.
+  CHAMBER_CHECK(require_platform());
+  return kind::servers_to_get(to_supply(stack), surroundings);
 }
 
 Result<void> Target::require_machine(const Stack& stack, const GivenServers& given) const {

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "fixtures/kubernetes/platform_file.h"
 #include "harness/cell/substrates.h"
@@ -47,13 +48,15 @@ class Target {
   [[nodiscard]] Result<std::unique_ptr<OwnedCell>> start_cell(const StartCell& request, const Stack& stack,
                                                               const GivenServers& given,
                                                               const CellEvent& on_event) const;
-  // The stack without the built-in controllers that the platform file replaces: they take long to build.
-  [[nodiscard]] Stack to_supply(const Stack& asked) const;
+  // The servers that this machine must have for the stack's pods, because the built node image lacks them.
+  [[nodiscard]] Result<std::vector<std::string>> servers_for_pods(const Stack& stack) const;
 
  private:
   Target(std::string on, const SubstrateLimits& substrate);
   // kInput when the platform's sources do not render, or deploy no known component.
   Result<void> require_platform() const;
+  // The stack without the built-in controllers that the platform file replaces: they take long to build.
+  [[nodiscard]] Stack to_supply(const Stack& asked) const;
 
   std::string on_;
   const SubstrateLimits* substrate_;

@@ -243,7 +243,44 @@ TEST_F(MatrixTest, CasesOnKindGetTheServersThatTheBuiltNodeImageLacks) {
   EXPECT_EQ(built.out, usual + "traefik\nvault@1.21.0\nvault@1.21.1\n") << built.err;
 
   write("cache/images/node.json", "{}");
-  EXPECT_EQ(chamber(get).out, usual) << "cases that cannot run do not stop the command";
+  const Ended damaged = chamber(get);
+  EXPECT_EQ(damaged.out, usual) << "cases that cannot run do not stop the command";
+  EXPECT_THAT(damaged.err, HasSubstr("ingress-survives-eviction cannot run, so it gets no servers"));
+}
+
+TEST_F(MatrixTest, APlatformGetsNoControllerThatItDeploysItself) {
+  environment_["CHAMBER_CACHE"] = root_ / "cache";
+  environment_.erase("CHAMBER_NODE_IMAGE");
+  const auto get_for = [&](const std::string& on) {
+    return chamber({"servers", "get", "--dry-run", "--for",
+                    write("pods.yaml",
+                          "name: pods\nabout: x\naxes: {environment: [as-written], configuration: [minimal], "
+                          "scenario: [delivery/secret-stays-without-controller], substrate: [" +
+                              on + "]}\n")});
+  };
+  write("controller.yaml", R"(apiVersion: apps/v1
+kind: Deployment
+metadata: {name: external-secrets}
+spec:
+  selector: {matchLabels: {app: secrets}}
+  template:
+    metadata: {labels: {app: secrets}}
+    spec: {containers: [{name: external-secrets, image: "external-secrets:1"}]}
+)");
+  const std::string broken = write("broken.yaml", "source: [{render: 'false'}]\n");
+  EXPECT_EQ(get_for(broken).err, "") << "no server is missing, so the platform is not rendered";
+
+  fs::create_directories(root_ / "cache/images");
+  write("cache/images/node.json",
+        R"({"image": "n:1", "archive": "a", "kind": "k", "kubectl": "c", "kubernetes": "v1.34.4", "servers": {}})");
+  EXPECT_THAT(get_for("kind").out, HasSubstr("external-secrets"));
+  EXPECT_THAT(get_for(broken).err, HasSubstr("cannot run, so it gets no servers"));
+  EXPECT_THAT(get_for(write("wrong.yaml", "sauce: []\n")).err, HasSubstr("cannot run, so it gets no servers"));
+  for (const char* text : {"source: [{manifests: controller.yaml}]\n", "attach: {context: staging}\n"}) {
+    const Ended own = get_for(write("own.yaml", text));
+    EXPECT_EQ(own.err, "") << text;
+    EXPECT_THAT(own.out, testing::Not(HasSubstr("external-secrets"))) << text;
+  }
 }
 
 TEST_F(MatrixTest, BadInputIsToldBeforeAnythingRuns) {

@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "fixtures/attach/attach_file.h"
-#include "fixtures/kind/cluster/image_supply.h"
-#include "fixtures/registry/registry.h"
 #include "fixtures/servers/catalogue.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/cell_stack.h"
@@ -30,11 +28,15 @@ Result<CaseRun> run_of_case(const matrix::Case& test, const language::Catalogue&
   return CaseRun{std::move(plan), std::move(on)};
 }
 
+Result<const Target*> target_of(const std::string& on, Targets& targets) {
+  if (!targets.contains(on)) targets.emplace(on, CHAMBER_TRY(Target::parse(on)));
+  return &targets.at(on);
+}
+
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
                        Targets& targets) {
   const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
-  if (!targets.contains(asked.on)) targets.emplace(asked.on, CHAMBER_TRY(Target::parse(asked.on)));
-  const Target& target = targets.at(asked.on);
+  const Target& target = *CHAMBER_TRY(target_of(asked.on, targets));
   CHAMBER_CHECK(target.require_possible(asked.plan));
   return target.require_machine(CHAMBER_TRY(language::cell_stack(asked.plan)), common.servers);
 }
@@ -53,15 +55,6 @@ void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std:
   }
 }
 
-Result<std::vector<std::string>> servers_for_pods(const Stack& stack, const std::string& on, Targets& targets) {
-  const auto surroundings = servers::Surroundings::of_process();
-  auto names = CHAMBER_TRY(kind::servers_to_get(settled(definitions(), stack, true), surroundings));
-  if (names.empty()) return names;
-  // A platform may bring its own controllers. It has to be rendered to find that out.
-  if (!targets.contains(on)) targets.emplace(on, CHAMBER_TRY(Target::parse(on)));
-  return kind::servers_to_get(targets.at(on).to_supply(stack), surroundings);
-}
-
 }  // namespace
 
 std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
@@ -74,14 +67,11 @@ std::optional<std::string> why_not_here(const matrix::Case& test, const language
 }
 
 Result<std::string> why_not_on_platform(const std::string& file, const language::Plan& plan, Targets& targets) {
-  if (!targets.contains(file)) {
-    std::error_code error;
-    if (!std::filesystem::exists(file, error)) {
-      return fail(ErrorKind::kInput, "{} does not exist; `chamber init --from .` in your repository writes one", file);
-    }
-    targets.emplace(file, CHAMBER_TRY(Target::parse(file)));
+  std::error_code error;
+  if (!std::filesystem::exists(file, error)) {
+    return fail(ErrorKind::kInput, "{} does not exist; `chamber init --from .` in your repository writes one", file);
   }
-  return targets.at(file).why_not_on_platform(plan);
+  return CHAMBER_TRY(target_of(file, targets))->why_not_on_platform(plan);
 }
 
 bool attaches_to_platform(const matrix::Plan& plan) {
@@ -100,13 +90,16 @@ Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const lang
   for (const matrix::Case& test : plan.cases) {
     if (test.cannot) continue;
     const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue).context(test.id));
-    if (names_platform(asked.on) && attach::is_attach_file(asked.on)) continue;
+    const auto target = target_of(asked.on, targets);
+    if (target && (*target)->is_attached()) continue;
     const Stack stack = CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id));
-    if (find_substrate(asked.on)->has(Capability::kPods)) {
-      // After an error the case cannot run, which why_not_here() reports. The other cases still need their servers.
-      if (const auto names = servers_for_pods(stack, asked.on, targets)) servers.insert(names->begin(), names->end());
-    } else {
+    if (target && !(*target)->substrate().has(Capability::kPods)) {
       add_extra_servers(stack, known, servers);
+    } else if (const auto names = target ? (*target)->servers_for_pods(stack) : tl::unexpected(target.error())) {
+      servers.insert(names->begin(), names->end());
+    } else {
+      // The other cases still need their servers.
+      fmt::print(stderr, "warning: {} cannot run, so it gets no servers: {}\n", test.id, names.error().message());
     }
   }
   return servers;
