@@ -15,11 +15,12 @@ chamber_static_program(chamber_test_service)
 
 # Tests on a plain cluster that stands for staging (ci/staging).
 function(staging_test name module)
-  add_test(NAME ${name} COMMAND python3 -m ci.staging.${module} ${ARGN} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(${name} PROPERTIES LABELS kind TIMEOUT 2400 RUN_SERIAL ON ENVIRONMENT "CHAMBER_BUILD=${CMAKE_BINARY_DIR}")
+  add_test(NAME ${name} COMMAND python3 -m unittest -v ci.staging.${module} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(${name} PROPERTIES LABELS kind TIMEOUT 2400 RUN_SERIAL ON ENVIRONMENT "CHAMBER_BUILD=${CMAKE_BINARY_DIR}"
+    SKIP_REGULAR_EXPRESSION "\nOK [(]skipped=")
 endfunction()
 staging_test(MatrixJob matrix_job_itest)
-staging_test(Attach.LeavesNothing attach_itest Landing)
-staging_test(Attach.Scenarios attach_itest Scenarios Schedule)
+staging_test(Attach.LeavesNothing attach_landing_itest)
+staging_test(Attach.Scenarios attach_itest)
 staging_test(Attach.RefusalsAndStops attach_safety_itest)
 staging_test(Attach.Kills attach_kill_itest)
