@@ -17,7 +17,7 @@ PROGRAMS = pathlib.Path("build/release/bin")
 SHIPPED = ("chamber", "chamber-keep")
 RESULT = "functions.json"
 
-TEST_CODE = re.compile(r"_(i?test|bench|fuzz)\.cc$|(^|/)(test_[^/]*|testing/.*|in_cell/.*)$")
+TEST_CODE = re.compile(r"_(i?test|bench|fuzz)\.cc$|(^|/)(testing|in_cell)/|/on_kind/test_service\.cc$")
 # The compiler's own functions and its copies of parts of ours. They never write a record.
 GENERATED = re.compile(r"\.|^_GLOBAL__|__static_initialization|^_Z(T|N?K?St|ZN?K?St)|_FUNE|^__tcf_")
 # Constructors, destructors and operators that nobody wrote are located at their class, or at `= default`.
