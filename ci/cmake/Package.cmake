@@ -12,8 +12,6 @@ install(FILES ci/debian/apparmor-profile DESTINATION "${CHAMBER_SHARE}" ${PACKAG
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
   "${PROJECT_SOURCE_DIR}/ci/debian/postinst" "${PROJECT_SOURCE_DIR}/ci/debian/postrm")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION TRUE)
-add_test(NAME package.maintainer_scripts COMMAND "${PROJECT_SOURCE_DIR}/ci/debian/test")
-set_tests_properties(package.maintainer_scripts PROPERTIES LABELS unit TIMEOUT 60)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_INSTALL_CMAKE_PROJECTS

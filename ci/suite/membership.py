@@ -15,10 +15,10 @@ from .steps import Command, Ctest, CtestCase, Scenarios, ctest_cases
 
 ADVICE = "belongs to no part; add it in ci/suite/parts.py"
 # Tests that a command must run. The build finds the others, and ctest runs them.
-OF_COMMANDS = re.compile(r"_test\.(py|go)$|_fuzz\.cc$|^ci/.+[/-]test$")
+OF_COMMANDS = re.compile(r"_test\.(py|go)$|_fuzz\.cc$|^ci/.+[/-]tests?$")
 OF_CTEST = re.compile(r"_i?test\.cc$|_itest\.py$")
 # `parts` holds fragments that other scenarios extend.
-SCENARIO = re.compile(r"scenarios/(?!parts/)([\w-]+/[\w-]+)\.yaml")
+SCENARIO = re.compile(r"scenarios/(?!parts/)(.+)\.ya?ml")
 
 
 def files_without_part(files: Iterable[str], parts: list[Part]) -> Iterator[str]:

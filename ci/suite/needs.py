@@ -4,9 +4,11 @@ import contextlib
 import dataclasses
 import os
 import subprocess
+import time
 from collections.abc import Callable
 
 CHAMBER = "build/release/bin/chamber"
+CELL_REMOVAL_SECONDS = 60
 
 
 @dataclasses.dataclass(frozen=True)
@@ -41,9 +43,16 @@ def toolchain(name: str) -> Need:
     return commands(f"Build with the toolchain {name}", f"ci/toolchains --no-tests {name}")
 
 
+def containers() -> list[str]:
+    return output("bash", "-c", 'eval "$(ci/docker env)" && docker ps --format {{.Names}}').split()
+
+
 def stop_docker() -> None:
-    """Unless somebody else has begun to use it."""
-    if others := output("bash", "-c", 'eval "$(ci/docker env)" && docker ps --format {{.Names}}').split():
+    """Unless somebody else has begun to use it. The cell of an interrupted test first has to remove itself."""
+    deadline = time.monotonic() + CELL_REMOVAL_SECONDS
+    while (others := containers()) and time.monotonic() < deadline:
+        time.sleep(1)
+    if others:
         print(f"Docker keeps running, because it has these containers: {' '.join(others)}")
     else:
         subprocess.run(["ci/docker", "stop"], check=True)

@@ -94,8 +94,8 @@ def landing_parts() -> Iterator[Part]:
         Command("ci/installed-test"),
         Command("ci/go-tests", files=r"^fixtures/identity/standin/\w+_test\.go$")))
     yield Part("kind-landing", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
-        # With NODE_IMAGE no image is built here.
-        Command('[[ $NODE_IMAGE ]] || ci/images test', files=r"^fixtures/kind/images/.*_test\.(py|go)$"),
+        Command("ci/images test",
+                files=r"^fixtures/kind/images/(\w+_test\.py|(runtime-filter|kubernetes/node-agent)/\w+_test\.go)$"),
         Ctest("kind", 9, only=KIND_LANDING)))
 
 
@@ -115,10 +115,10 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
 def server_parts() -> Iterator[Part]:
     yield Part("integration-long", "the long tests with real servers",
                (*WITH_SERVERS, needs.servers("opentofu"), MONITORING_SERVERS),
-               (Ctest("night", 11),))
+               (Ctest("night", 14),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
     yield Part("track-record", "upstream bugs on affected and unaffected releases", (*WITH_SERVERS, TRACK_RECORD_SERVERS),
-               (Matrix("track-record"),))
+               (Matrix("track-record", reproduces_defects=True),))
     count = 5
     for name, (number, _) in shares("release-matrix", count):
         yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,
@@ -139,7 +139,7 @@ def kubernetes_parts() -> Iterator[Part]:
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
     yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
     yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,
-               (tests("^MatrixJob$", 1), Command("python3 -m unittest ci.staging.selfcheck")))
+               (tests("^MatrixJob$", 1), Command("python3 -m unittest ci.staging.selfcheck", files=r"/selfcheck\.py$")))
     yield Part("attach-scenarios", "scenarios on a running platform", WITH_CLUSTER, (tests(r"^Attach\.Scenarios$", 1),))
     yield Part("attach-safety", "refusals and stop conditions", WITH_CLUSTER, (tests(r"^Attach\.RefusalsAndStops$", 1),))
     yield Part("attach-kills", "attached runs that are killed", WITH_CLUSTER, (tests(r"^Attach\.Kills$", 1),))
@@ -164,8 +164,8 @@ def code_parts() -> Iterator[Part]:
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
     for toolchain in ("debian13", "gcc13", "clang"):
-        yield Part(f"toolchain-{toolchain}", "the build and the unit tests in Debian 13", (needs.toolchain(toolchain),),
-                   (Command(f"ci/toolchains {toolchain}"),))
+        yield Part(f"toolchain-{toolchain}", f"the build and the unit tests with the toolchain {toolchain}",
+                   (needs.toolchain(toolchain),), (Command(f"ci/toolchains {toolchain}"),))
 
 
 def all_parts() -> list[Part]:

@@ -27,6 +27,10 @@ def counted(results: list[Result]) -> str:
     return f"{statuses.count('passed')} passed, {statuses.count('failed')} failed, {statuses.count('skipped')} skipped"
 
 
+def has_failure(results: list[Result]) -> bool:
+    return any(result.status == "failed" for result in results)
+
+
 def is_green(results: list[Result]) -> bool:
     statuses = {result.status for result in results}
     return "passed" in statuses and "failed" not in statuses and not (is_strict() and "skipped" in statuses)

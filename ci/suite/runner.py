@@ -14,7 +14,7 @@ from function_coverage import records
 
 from .needs import Need, output
 from .parts import LIMIT_MINUTES, Part
-from .results import Result, Status, counted, is_strict
+from .results import Result, Status, counted, has_failure, is_strict
 from .steps import Step
 
 COMMITS_KEPT = 10
@@ -41,7 +41,7 @@ def remove_old_results(current: pathlib.Path) -> None:
 @dataclasses.dataclass(frozen=True)
 class Record:
     """The last run of a part."""
-    results: list[Result]  # empty until it has ended
+    results: list[Result]  # empty until it has ended or a step has failed
     minutes: float
     strict: bool  # otherwise a command may have skipped tests without failing
     earlier_failures: int  # runs on the same commit that this one replaced
@@ -86,27 +86,35 @@ class Runner:
                 self.problems[need.name] = ""
             except subprocess.CalledProcessError as error:
                 self.problems[need.name] = f"`{' '.join(error.cmd)}` ended with exit code {error.returncode}"
+            except OSError as error:
+                self.problems[need.name] = str(error)
         return self.problems[need.name]
 
     def resume(self, part: Part) -> list[Result]:
         """Runs the part unless its record answers what this run asks."""
         record = record_of(part.name, self.folder)
-        if not record or not record.results or (is_strict() and not record.strict):
+        if not record or not record.results:
             return self.run(part)
-        if self.coverage and not (self.folder / part.name / records.RESULT).exists():
+        lacks_coverage = self.coverage and not (self.folder / part.name / records.RESULT).exists()
+        if not has_failure(record.results) and (lacks_coverage or (is_strict() and not record.strict)):
             return self.run(part)
         self.say(f"Part {part.name} has already run: {counted(record.results)}")
         return record.results
 
     def save(self, name: str, results: list[Result], minutes: float) -> None:
+        """Empty results start a new run of the part."""
         earlier = record_of(name, self.folder)
-        record = Record(results, minutes, is_strict(), earlier.earlier_failures + earlier.failed if earlier else 0)
+        failures = earlier.earlier_failures + (earlier.failed and not results) if earlier else 0
+        record = Record(results, minutes, is_strict(), failures)
         fresh = self.folder / f"{name}.new"
         fresh.write_text(json.dumps(dataclasses.asdict(record), indent=1))
         fresh.replace(fresh.with_suffix(".json"))
 
+    def checkout_changed(self) -> bool:
+        return self.is_night and night_folder() != self.folder
+
     def run(self, part: Part) -> list[Result]:
-        """A part whose needs are not met has not run. Its record stays as it is, so the next `--night` tries it again."""
+        """A part whose needs are not met has not run, so its record stays as it is."""
         for need in part.needs:
             if problem := self.problem_of(need):
                 status: Status = "skipped" if need.optional else "failed"
@@ -119,7 +127,12 @@ class Runner:
         for name in (part.name, *part.outdates):
             self.save(name, [], 0)
         start = time.monotonic()
-        results = [result for step in part.steps for result in results_of(step, own)]
+        results: list[Result] = []
+        for step in part.steps:
+            results += results_of(step, own)
+            if has_failure(results) and not self.checkout_changed():  # an interruption must not lose the failure
+                unfinished = Result("failed", f"part {part.name}", remark="it did not finish")
+                self.save(part.name, [*results, unfinished], (time.monotonic() - start) / 60)
         minutes = (time.monotonic() - start) / 60
         if not results:
             results.append(Result("failed", f"part {part.name}", remark="it has no tests"))
@@ -128,7 +141,7 @@ class Runner:
                                   remark=f"it took {minutes:.0f} minutes; split it into parts of at most {LIMIT_MINUTES}"))
         if self.coverage:
             records.collect(own)
-        if self.is_night and night_folder() != self.folder:
+        if self.checkout_changed():
             return [*results, Result("failed", f"part {part.name}", remark="the checkout changed, so its result is not kept")]
         self.save(part.name, results, minutes)
         return results

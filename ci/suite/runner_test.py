@@ -125,6 +125,33 @@ class Runner(unittest.TestCase):
         self.call("--parts")
         self.assertIn("earlier runs that failed: 1", self.said)
 
+    def test_a_failure_on_a_laptop_stays_in_ci(self):
+        self.define(noting("one", "test -e ../tried || ! touch ../tried"))
+        for ci in ("", "true"):
+            self.assertEqual(self.call("--night", ci=ci), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_a_failure_before_an_interruption_stays(self):
+        self.define(part("one", "Command('test -e ../tried'), Command('! mkdir ../tried || kill -KILL $PPID')"))
+        self.assertEqual(self.call("--night")[0], -9)
+        self.assertEqual(self.call("--night"), (1, "0 passed, 2 failed, 0 skipped"))
+
+    def test_sigterm_ends_the_processes_of_a_step(self):
+        self.define(noting("one", "(kill $PPID; sleep 5; echo survived) | cat"))
+        self.assertEqual(self.call("--night")[0], 130)
+        self.assertNotIn("survived", self.said)
+
+    def test_a_test_that_a_command_skips_has_not_passed(self):
+        (self.root / "a_test.py").write_text(
+            "import unittest\nclass A(unittest.TestCase):\n def test_a(self): self.skipTest('')\n def test_b(self): pass\n")
+        self.define(part("one", "Command('python3 -m unittest a_test', files='a_test')"),
+                    part("two", "Command('python3 -m unittest b_test', files='b_test')"))
+        self.assertEqual(self.call(), (1, "1 passed, 0 failed, 1 skipped"))
+        self.assertEqual(self.call("--part", "two"), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_a_need_whose_program_is_missing_fails_only_its_part(self):
+        self.define(part("one", "Command('true')", "commands('Tool', 'no-such-program')"), noting("two"))
+        self.assertEqual(self.call("--night"), (1, "1 passed, 1 failed, 0 skipped"))
+
     def test_a_pass_on_a_laptop_does_not_count_in_ci(self):
         self.define(noting("one"))
         for ci in ("", "true", "true", ""):
@@ -192,6 +219,12 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.call(program="coverage"),
                          (0, "2 of 2 functions were executed (100.0%). 0 of 2 source files have no executed function."))
         self.assertFalse((self.folder / "records").exists())
+
+        (self.root / "test_command.cc").write_text("int unused() { return 0; }\n")
+        self.git("add", ".")
+        self.call("--night", "--coverage")
+        self.assertEqual(self.call(program="coverage")[0], 1)
+        self.assertIn("test_command.cc: no shipped program has a function of it", self.said)
 
     def configure(self):
         (self.root / "CMakeLists.txt").write_text(TESTS)

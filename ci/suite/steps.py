@@ -11,7 +11,7 @@ import subprocess
 import time
 import xml.etree.ElementTree
 from collections.abc import Sequence
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from .needs import CHAMBER
 from .results import Result, Status
@@ -20,6 +20,8 @@ T = TypeVar("T")
 Share = tuple[int, int]  # (2, 5) is the second of five
 # UBSan prints no summary by default.
 SANITIZER_REPORT = re.compile(r"SUMMARY: \w+Sanitizer: .*|^\S+:\d+:\d+: runtime error: .*", re.MULTILINE)
+# As unittest and `go test -v` report them. Both exit with code 0.
+SKIPPED_TESTS = re.compile(r"^OK \(skipped=.*|--- SKIP: \S+", re.MULTILINE)
 # A process stops at its first race, so that a test which hides the process's output fails too.
 TSAN_OPTIONS = f'halt_on_error=1 suppressions="{pathlib.Path(__file__).resolve().with_name("tsan.supp")}"'
 
@@ -36,13 +38,17 @@ def file_name(text: str) -> str:
 class Command:
     """Counts as one test, which passes with exit code 0."""
     line: str
-    # Regular expression for the test files that it runs, besides those that `line` names.
+    # Regular expression for the test files that it runs, besides those that `line` names. Their skipped tests are reported.
     files: str = ""
 
-    def run(self, _: pathlib.Path) -> list[Result]:
+    def run(self, folder: pathlib.Path) -> list[Result]:
         start = time.monotonic()
-        code = subprocess.run(["bash", "-c", self.line], check=False).returncode
-        return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else "")]
+        log = folder / f"{file_name(self.line)}.txt"
+        logged = ["bash", "-o", "pipefail", "-c", '"$@" 2>&1 | tee "$0"', str(log)] if self.files else []
+        code = subprocess.run([*logged, "bash", "-c", self.line], check=False).returncode
+        skipped = SKIPPED_TESTS.findall(log.read_text(errors="replace")) if logged else []
+        return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else ""),
+                *(Result("skipped", self.line, remark=line) for line in skipped)]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -146,6 +152,8 @@ class ScenarioCase:
 class Matrix:
     """A built-in matrix. Each case is a test."""
     matrix: str
+    # Whether each known defect must show on an affected release. Elsewhere some show only in most runs.
+    reproduces_defects: bool = False
 
     def run(self, folder: pathlib.Path) -> list[Result]:
         # A case whose servers are missing is reported as not run, with the reason.
@@ -155,13 +163,23 @@ class Matrix:
                               check=False).returncode
         if not (out / "result.json").exists():
             return [Result("failed", f"matrix {self.matrix}", remark=f"exit code {code} without a result")]
+        return self.results_of(json.loads((out / "result.json").read_text())["cells"], code)
+
+    def results_of(self, cases: list[dict[str, Any]], code: int) -> list[Result]:
         results = []
-        for case in json.loads((out / "result.json").read_text())["cells"]:
+        for case in cases:
             # A known defect is a fault of the server that the scenario declares, and chamber was right to find it.
             status: Status = "passed" if case["status"] in ("passed", "known defect") else "failed"
             why = case["why"] or "; ".join(attempt["why"] for attempt in case["attempts"])
-            remark = "" if case["status"] == "passed" else f"{case['status']}: {why}"
+            remark = f"{case['status']}: {why}"
+            if case["status"] == "passed":
+                defects = case["attempts"][-1]["facts"].get("known_defects", [])
+                remark = " ".join(line for line in defects if "outside the affected versions" not in line)
+                if remark and self.reproduces_defects:
+                    status = "failed"
             results.append(Result(status, case["id"], sum(attempt["seconds"] for attempt in case["attempts"]), remark))
+        if code and all(result.status == "passed" for result in results):
+            results.append(Result("failed", f"matrix {self.matrix}", remark=f"exit code {code}, although no case failed"))
         return results
 
 
