@@ -136,9 +136,12 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.call("--night"), (1, "0 passed, 2 failed, 0 skipped"))
 
     def test_sigterm_ends_the_processes_of_a_step(self):
-        self.define(noting("one", "(kill $PPID; sleep 5; echo survived) | cat"))
+        (self.root / "slow.py").write_text("import os, sys, time\ntry:\n os.kill(int(sys.argv[1]), 15)\n time.sleep(20)\n"
+                                           " print('survived')\nfinally:\n print('cleaned up')\n")
+        self.define(noting("one", "set -m; python3 slow.py $PPID & wait"))
         self.assertEqual(self.call("--night")[0], 130)
         self.assertNotIn("survived", self.said)
+        self.assertIn("cleaned up", self.said)
 
     def test_a_test_that_a_command_skips_has_not_passed(self):
         (self.root / "a_test.py").write_text(

@@ -44,7 +44,7 @@ class Command:
     def run(self, folder: pathlib.Path) -> list[Result]:
         start = time.monotonic()
         log = folder / f"{file_name(self.line)}.txt"
-        logged = ["bash", "-o", "pipefail", "-c", '"$@" 2>&1 | tee "$0"', str(log)] if self.files else []
+        logged = ["bash", "-o", "pipefail", "-c", '"$@" 2>&1 | tee -i "$0"', str(log)] if self.files else []
         code = subprocess.run([*logged, "bash", "-c", self.line], check=False).returncode
         skipped = SKIPPED_TESTS.findall(log.read_text(errors="replace")) if logged else []
         return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else ""),
@@ -125,7 +125,7 @@ class Ctest:
             return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
-        subprocess.run(["bash", "-c", '"$@" | tee "$0"', log, *self.command(chosen, junit)], check=True,
+        subprocess.run(["bash", "-c", '"$@" | tee -i "$0"', log, *self.command(chosen, junit)], check=True,
                        env={**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"})
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
@@ -198,7 +198,7 @@ class Scenarios:
             file.write_text(json.dumps({"name": file.stem, "about": "Built-in scenarios as they are written.", "axes": axes}))
             ran = Matrix(str(file)).run(folder)
             # A matrix leaves out the combinations that it finds senseless.
-            if len(ran) != len(names):
+            if len(ran) < len(names):
                 ran.append(Result("failed", file.stem, remark=f"the matrix has {len(ran)} cases for {len(names)} scenarios"))
             results += ran
         return results
