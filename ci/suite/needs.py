@@ -43,16 +43,17 @@ def toolchain(name: str) -> Need:
     return commands(f"Build with the toolchain {name}", f"ci/toolchains --no-tests {name}")
 
 
-def containers() -> list[str]:
-    return output("bash", "-c", 'eval "$(ci/docker env)" && docker ps --format {{.Names}}').split()
+def docker(arguments: str) -> list[str]:
+    return output("bash", "-c", f'eval "$(ci/docker env)" && docker {arguments}').split()
 
 
 def stop_docker() -> None:
     """Unless somebody else has begun to use it. The cell of an interrupted test first has to remove itself."""
     deadline = time.monotonic() + CELL_REMOVAL_SECONDS
-    while (others := containers()) and time.monotonic() < deadline:
+    # A cell removes its network last.
+    while docker("network ls --quiet --filter label=chamber.cell") and time.monotonic() < deadline:
         time.sleep(1)
-    if others:
+    if others := docker("ps --format {{.Names}}"):
         print(f"Docker keeps running, because it has these containers: {' '.join(others)}")
     else:
         subprocess.run(["ci/docker", "stop"], check=True)
