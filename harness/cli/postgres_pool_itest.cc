@@ -27,7 +27,7 @@ checks:
 TEST_F(PostgresPoolAtNight, ASlowLinkCausesNoTimeouts) {
   const Ended run = chamber({"run", write("pool.yaml", R"(
 name: slow
-about: Over a slow link every read-only transaction is served.
+about: Over a slow link transactions are served in time.
 stack: {postgres: 1, loadbalancer: 2}
 load:
   - {workload: postgres.bank, rate: 60/s, reads: 98%, isolation: repeatable_read, timeout: 3s}
@@ -56,6 +56,9 @@ checks:
   - {availability: postgres.bank, at_least: 100%}
 )")});
   EXPECT_EQ(run.code, 1) << run.out << run.err;
+  EXPECT_THAT(text_of(only_folder() / "summary.md"), testing::HasSubstr("fail | availability postgres.bank"));
+  EXPECT_THAT(text_of(only_folder() / "logs/postgres-0.patroni.log"),
+              testing::ContainsRegex("remaining connection slots|too many clients"));
 }
 
 }  // namespace
