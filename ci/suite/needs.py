@@ -51,8 +51,10 @@ def stop_docker() -> None:
     """Unless somebody else has begun to use it. The cell of an interrupted test first has to remove itself."""
     deadline = time.monotonic() + CELL_REMOVAL_SECONDS
     # A cell removes its network last.
-    while docker("network ls --quiet --filter label=chamber.cell") and time.monotonic() < deadline:
+    while (networks := docker("network ls --format {{.Name}} --filter label=chamber.cell")) and time.monotonic() < deadline:
         time.sleep(1)
+    if networks:
+        print(f"These networks of cells are still there after {CELL_REMOVAL_SECONDS} s: {' '.join(networks)}")
     if others := docker("ps --format {{.Names}}"):
         print(f"Docker keeps running, because it has these containers: {' '.join(others)}")
     else:
