@@ -1,6 +1,7 @@
 """Every part, and the tests in it. The night set has all parts; the landing check and `--quick` have the first few."""
 
 import dataclasses
+import pathlib
 import subprocess
 from collections.abc import Iterator
 
@@ -118,7 +119,7 @@ def server_parts() -> Iterator[Part]:
                (Ctest("night", 14),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
     yield Part("track-record", "upstream bugs on affected and unaffected releases", (*WITH_SERVERS, TRACK_RECORD_SERVERS),
-               (Matrix("track-record", reproduces_defects=True),))
+               (Matrix("track-record", defects=len(list(pathlib.Path("scenarios/track-record").glob("*.yaml")))),))
     count = 5
     for name, (number, _) in shares("release-matrix", count):
         yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,

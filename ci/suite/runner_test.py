@@ -143,6 +143,13 @@ class Runner(unittest.TestCase):
         self.assertNotIn("survived", self.said)
         self.assertIn("cleaned up", self.said)
 
+    def test_an_interrupted_script_gets_time_to_clean_up(self):
+        (self.root / "slow.py").write_text("import os, time\ntry:\n os.kill(os.getppid(), 15)\n time.sleep(20)\n"
+                                           "finally:\n time.sleep(1)\n print('cleaned up')\n")
+        self.define(noting("one", "exec python3 slow.py"))
+        self.assertEqual(self.call("--night")[0], 130)
+        self.assertIn("cleaned up", self.said)
+
     def test_a_test_that_a_command_skips_has_not_passed(self):
         (self.root / "a_test.py").write_text(
             "import unittest\nclass A(unittest.TestCase):\n def test_a(self): self.skipTest('')\n def test_b(self): pass\n")

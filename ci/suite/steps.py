@@ -13,7 +13,7 @@ import xml.etree.ElementTree
 from collections.abc import Sequence
 from typing import Any, TypeVar
 
-from .needs import CHAMBER
+from .needs import CELL_REMOVAL_SECONDS, CHAMBER
 from .results import Result, Status
 
 T = TypeVar("T")
@@ -34,6 +34,21 @@ def file_name(text: str) -> str:
     return re.sub(r"\W+", "-", text).strip("-")
 
 
+def run_tests(command: Sequence[str | pathlib.Path], env: dict[str, str] | None = None) -> int:
+    """Returns the exit code. After an interrupt, subprocess.run would leave the command only 0.25 s to clean up."""
+    with subprocess.Popen(command, env=env) as process:
+        try:
+            return process.wait()
+        except KeyboardInterrupt:
+            try:
+                process.wait(CELL_REMOVAL_SECONDS)
+            except subprocess.TimeoutExpired:
+                print(f"Process {process.pid} is killed, because it has not ended {CELL_REMOVAL_SECONDS} s after the interrupt.")
+            raise
+        finally:
+            process.kill()
+
+
 @dataclasses.dataclass(frozen=True)
 class Command:
     """Counts as one test, which passes with exit code 0."""
@@ -45,7 +60,7 @@ class Command:
         start = time.monotonic()
         log = folder / f"{file_name(self.line)}.txt"
         logged = ["bash", "-o", "pipefail", "-c", '"$@" 2>&1 | tee -i "$0"', str(log)] if self.files else []
-        code = subprocess.run([*logged, "bash", "-c", self.line], check=False).returncode
+        code = run_tests([*logged, "bash", "-c", self.line])
         skipped = SKIPPED_TESTS.findall(log.read_text(errors="replace")) if logged else []
         return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else ""),
                 *(Result("skipped", self.line, remark=line) for line in skipped)]
@@ -125,8 +140,9 @@ class Ctest:
             return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
-        subprocess.run(["bash", "-c", '"$@" | tee -i "$0"', log, *self.command(chosen, junit)], check=True,
-                       env={**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"})
+        if code := run_tests(["bash", "-c", '"$@" | tee -i "$0"', log, *self.command(chosen, junit)],
+                             {**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"}):
+            raise subprocess.CalledProcessError(code, f"tee {log}")
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
         results = []
@@ -152,15 +168,14 @@ class ScenarioCase:
 class Matrix:
     """A built-in matrix. Each case is a test."""
     matrix: str
-    # Whether each known defect must show on an affected release. Elsewhere some show only in most runs.
-    reproduces_defects: bool = False
+    # How many cases must show a known defect. With 0, one that does not show is a remark: some show only in most runs.
+    defects: int = 0
 
     def run(self, folder: pathlib.Path) -> list[Result]:
         # A case whose servers are missing is reported as not run, with the reason.
         subprocess.run([CHAMBER, "servers", "get", "--for", self.matrix], check=False)
         out = folder / file_name(pathlib.Path(self.matrix).stem)
-        code = subprocess.run([CHAMBER, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", out],
-                              check=False).returncode
+        code = run_tests([CHAMBER, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", out])
         if not (out / "result.json").exists():
             return [Result("failed", f"matrix {self.matrix}", remark=f"exit code {code} without a result")]
         return self.results_of(json.loads((out / "result.json").read_text())["cells"], code)
@@ -175,9 +190,12 @@ class Matrix:
             if case["status"] == "passed":
                 defects = case["attempts"][-1]["facts"].get("known_defects", [])
                 remark = " ".join(line for line in defects if "outside the affected versions" not in line)
-                if remark and self.reproduces_defects:
+                if remark and self.defects:
                     status = "failed"
             results.append(Result(status, case["id"], sum(attempt["seconds"] for attempt in case["attempts"]), remark))
+        found = sum(case["status"] == "known defect" for case in cases)
+        if found < self.defects:
+            results.append(Result("failed", f"matrix {self.matrix}", remark=f"{found} of {self.defects} known defects showed"))
         if code and all(result.status == "passed" for result in results):
             results.append(Result("failed", f"matrix {self.matrix}", remark=f"exit code {code}, although no case failed"))
         return results

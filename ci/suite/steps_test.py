@@ -15,8 +15,12 @@ class MatrixResults(unittest.TestCase):
     def test_a_defect_that_must_show_fails_when_it_does_not(self):
         cases = [case("known defect", "A check of a known defect failed on patroni 3.1.0"), case("passed", MISSED),
                  case("passed", "The scenario passes on patroni 3.1.1, which is outside the affected versions")]
-        results = Matrix("m", reproduces_defects=True).results_of(cases, 0)
+        results = Matrix("m", defects=1).results_of(cases, 0)
         self.assertEqual([result.status for result in results], ["passed", "failed", "passed"])
+
+    def test_a_defect_that_no_case_mentions_fails(self):
+        results = Matrix("m", defects=2).results_of([case("known defect"), case("passed")], 0)
+        self.assertEqual((results[-1].status, results[-1].remark), ("failed", "1 of 2 known defects showed"))
 
     def test_another_defect_that_does_not_show_is_a_remark(self):
         [result] = Matrix("m").results_of([case("passed", MISSED)], 0)
