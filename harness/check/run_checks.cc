@@ -63,7 +63,7 @@ class Excuses {
       result.summary += "; but the cause may be the harness, which had too few clients";
       return;
     }
-    if (can_explain(starved_, result) && !check.at_fixed_times &&
+    if (can_explain(starved_, check, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, starved_, check.error_of_time), kMachine)) {
       result.summary += "; but the cause may be the machine, which was starved of CPU";
       return;
@@ -73,7 +73,7 @@ class Excuses {
       result.summary += "; but the cause may be the machine, whose CPUs the servers had to share";
       return;
     }
-    if (can_explain(crowded_, result) && !check.at_fixed_times &&
+    if (can_explain(crowded_, check, result) && !check.at_fixed_times &&
         excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time, no_server_),
                 kCrowd)) {
       result.summary += "; but the cause may be the machine, which has too few CPUs for this stack";
@@ -105,14 +105,14 @@ class Excuses {
   static constexpr std::string_view kCrowd = "without the time in which a server had less than a quarter of a CPU";
   static constexpr std::string_view kMachine = "without the time in which the machine was starved of CPU";
 
-  // A time limit can be exceeded by no more than the stretches lasted.
-  static bool can_explain(const std::vector<Window>& stretches, CheckResult& result) {
+  // A time limit can be exceeded by no more than the stretches lasted, plus Check::added_by_stall for each.
+  static bool can_explain(const std::vector<Window>& stretches, const Check& check, CheckResult& result) {
     if (stretches.empty()) return false;
     Duration sum{};
     for (const Window& stretch : stretches) sum += stretch.to - stretch.from;
     const bool is_time_limit = result.budget && result.budget->upper && result.budget->unit == "s";
     const double excess = is_time_limit ? result.budget->observed - result.budget->limit : 0;
-    if (excess <= seconds(sum)) return true;
+    if (excess <= seconds(sum + check.added_by_stall * std::ssize(stretches))) return true;
     result.evidence.push_back(fmt::format(
         "the machine was short of CPU for {}, which does not explain {:.2f}s over the limit", human(sum), excess));
     return false;

@@ -27,6 +27,8 @@ struct Check {
   std::string not_enforced = {};
   // Where it is given and false, the history has nothing that the check is about, and the verdict omits the check.
   std::function<bool(const History&)> applies = {};
+  // How much a period without CPU can add to the time that it measures, beyond the length of that period.
+  Duration added_by_stall = {};
 };
 
 // In order. A check that throws is inconclusive with what it threw; so is an empty list. That the history is complete

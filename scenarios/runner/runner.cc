@@ -107,10 +107,15 @@ Result<bool> commits_asynchronously(Platform& platform) {
   return false;
 }
 
-load::LoadOptions options_of(const language::LoadEntry& entry, const language::Plan& plan) {
+Result<load::LoadOptions> options_of(const language::LoadEntry& entry, const language::Plan& plan) {
   load::LoadOptions options;
   options.steps = load_steps(entry, *plan.duration);
   options.tail_most = kLongestTail;
+  for (const language::CheckEntry& check : plan.checks) {
+    const auto sustained_for = CHAMBER_TRY(check.parameters.maybe<Duration>("sustained_for"));
+    // The check measures from the first success to the last, and the load from the last failure.
+    if (sustained_for && *check.subject == *entry.name()) options.calm = std::max(options.calm, 2 * *sustained_for);
+  }
   options.seed = Random(*plan.seed).fork(*entry.name()).next();
   options.operation_timeout = *entry.timeout;
   options.workers_most = static_cast<std::uint32_t>(**entry.clients);
@@ -162,7 +167,7 @@ class Run {
     const auto observers = CHAMBER_TRY(start_observers());
     const FaultSchedule* schedule = nullptr;  // set before the load runs
     for (Part& part : parts_) {
-      load::LoadOptions options = options_of(*part.entry, plan_);
+      load::LoadOptions options = CHAMBER_TRY(options_of(*part.entry, plan_));
       options.extension = [&schedule] { return schedule->postponed(); };
       part.loop = std::make_unique<load::OpenLoop>(*part.workload, std::move(options), recorder_.get(), numbers_);
     }

@@ -28,6 +28,8 @@ Checks outage(const CheckRequest& request) {
   OutageOptions options{.workload = request.subject(), .which = CHAMBER_TRY(which_of(request.entry))};
   options.at_most = limit.at_most;
   if (limit.source) options.source = *limit.source;
+  const auto sustained_for = CHAMBER_TRY(request.entry.parameters.maybe<Duration>("sustained_for"));
+  options.sustained_for = sustained_for.value_or(kSustainedFor);
   if (request.entry.parameters.find("total") != nullptr) {
     const TimeLimit total = CHAMBER_TRY(limit_of(request, "total"));
     options.total = total.at_most;
@@ -39,7 +41,11 @@ Checks outage(const CheckRequest& request) {
     options.total_source = fmt::format("{} times at_most", outages);
   }
   return std::vector<Check>{
-      {name_of_outage(options), [options](const History& history) { return check_outage(history, options); }, true}};
+      {.name = name_of_outage(options),
+       .run = [options](const History& history) { return check_outage(history, options); },
+       .judges_time = true,
+       // A stall can join the outages before and after it.
+       .added_by_stall = options.sustained_for > kSustainedFor ? 2 * options.sustained_for : Duration::zero()}};
 }
 
 Checks served_again(const CheckRequest& request) {
@@ -160,6 +166,19 @@ ParameterSpec classes_of_error(const char* name, const char* doc) {
   return {.name = name, .type = ParameterType::kText, .doc = doc};
 }
 
+std::vector<ParameterSpec> outage_parameters() {
+  return {at_most_parameter(),
+          {.name = "total",
+           .type = ParameterType::kBudget,
+           .doc = "The limit for all outages together. The default is twice at_most for each fault."},
+          {.name = "sustained_for",
+           .type = ParameterType::kDuration,
+           .doc = "The time without a failure that ends an outage, from 500ms (the default) to 10s. Shorter gaps "
+                  "between failures count as downtime. Raise it to catch a partial outage, such as one locked row.",
+           .bounds = between(kSustainedFor, std::chrono::seconds(10))},
+          what_parameter()};
+}
+
 std::vector<CheckWord> checks_of_clients() {
   const ParameterSpec when = when_parameter();
   const ParameterSpec what = what_parameter();
@@ -180,10 +199,6 @@ std::vector<CheckWord> checks_of_clients() {
                                 .type = ParameterType::kBudget,
                                 .doc = "The limit, from the end of the last fault.",
                                 .required = true};
-  const ParameterSpec total = {
-      .name = "total",
-      .type = ParameterType::kBudget,
-      .doc = "The limit for all outages together. The default is twice at_most for each fault."};
   const ParameterSpec before = {
       .name = "before",
       .type = ParameterType::kText,
@@ -191,7 +206,7 @@ std::vector<CheckWord> checks_of_clients() {
   return {
       {{.name = "outage",
         .doc = "Downtime (RTO): the longest outage of any kind of operation, and the sum of all outages.",
-        .parameters = {at_most, total, what}},
+        .parameters = outage_parameters()},
        outage,
        kOfService},
       {{.name = "latency",

@@ -108,6 +108,20 @@ TEST(Starvation, AnOutageThatIsLongerThanItExplainsFails) {
   EXPECT_EQ(result(verdict, "harness in time").judgement, Judgement::kPass);
 }
 
+TEST(Starvation, AStallThatJoinsAnEarlierOutageIsInconclusive) {
+  HistoryBuilder builder = steady_beside(1000, 2000);
+  builder.history().operations[450].outcome = Outcome::kUnknown;
+  starve(builder, 4400, 4700);
+  OutageOptions options{.workload = "w", .at_most = milliseconds(1500), .sustained_for = milliseconds(3000)};
+  const Check check{.name = "outage w",
+                    .run = [&](const History& history) { return check_outage(history, options); },
+                    .judges_time = true,
+                    .added_by_stall = 2 * options.sustained_for};
+  EXPECT_EQ(judge_starved(builder, {check}).overall, Judgement::kInconclusive);
+  options.at_most = milliseconds(900);
+  EXPECT_EQ(judge_starved(builder, {check}).overall, Judgement::kFail);
+}
+
 TEST(Starvation, AnOutageElsewhereFails) {
   HistoryBuilder builder = steady_beside(3000, 5000);
   starve(builder, 7000, 9000);

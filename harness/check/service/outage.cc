@@ -83,7 +83,9 @@ class OutageFinder {
     }
     if (open_) {
       open_->over = false;
-      open_->to = std::max(last_answer_, open_->from);
+      // The load may end before a longer sustained_for is reached. The successes until then are no downtime.
+      open_->is_back_briefly = is_sustained(kSustainedFor);
+      open_->to = std::max(open_->is_back_briefly ? first_success_->start : last_answer_, open_->from);
       outages_.push_back(*open_);
     }
     return std::move(outages_);
@@ -98,11 +100,15 @@ class OutageFinder {
 
   void success(const Operation& operation) {
     if (successes_++ == 0) first_success_ = &operation;
-    const bool enough = successes_ >= options_.sustained_operations;
-    if (!enough || operation.intended - first_success_->intended < options_.sustained_for) return;
+    succeeded_for_ = operation.intended - first_success_->intended;
+    if (!is_sustained(options_.sustained_for)) return;
     open_->to = std::max(open_->from, first_success_->start);
     outages_.push_back(*open_);
     open_.reset();
+  }
+
+  [[nodiscard]] bool is_sustained(Duration at_least) const {
+    return successes_ > 0 && successes_ >= options_.sustained_operations && succeeded_for_ >= at_least;
   }
 
   const History& history_;
@@ -111,6 +117,7 @@ class OutageFinder {
   std::optional<Outage> open_;
   const Operation* first_success_ = nullptr;
   std::uint64_t successes_ = 0;
+  Duration succeeded_for_{};
   Instant last_answer_;
 };
 
@@ -131,7 +138,7 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
                     history.when(outage.to), outage.failed - outage.held_up,
                     outage.kind ? fmt::format("{} ", to_string(*outage.kind)) : "",
                     outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
-                    outage.over ? "" : "; service was not back"));
+                    outage.over || outage.is_back_briefly ? "" : "; service was not back"));
   }
   for (const Window& fault : fault_windows(history)) {
     const auto hit = std::find_if(outages.begin(), outages.end(),
@@ -142,10 +149,10 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
     }
     const auto last = std::find_if(outages.rbegin(), outages.rend(),
                                    [&](const Outage& outage) { return fault.overlaps(outage.from, outage.to); });
-    result.evidence.push_back(fmt::format("{} at {}: first failure {} {} it, service {} {} after it", fault.what,
-                                          history.when(fault.from), human(std::chrono::abs(hit->from - fault.from)),
-                                          hit->from < fault.from ? "before" : "after",
-                                          last->over ? "back" : "not recovered", human(last->to - fault.from)));
+    result.evidence.push_back(
+        fmt::format("{} at {}: first failure {} {} it, service {} {} after it", fault.what, history.when(fault.from),
+                    human(std::chrono::abs(hit->from - fault.from)), hit->from < fault.from ? "before" : "after",
+                    last->over || last->is_back_briefly ? "back" : "not recovered", human(last->to - fault.from)));
   }
 }
 
@@ -218,7 +225,10 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   Duration total{};
   for (const Outage& outage : outages) total += outage.length();
   if (outages.size() > 1) result.summary += fmt::format(", {} in total", human(total));
-  if (!back) result.summary += "; service was not back when the load ended";
+  if (!back) {
+    result.summary += outages.back().is_back_briefly ? "; the load ended before sustained_for was reached"
+                                                     : "; service was not back when the load ended";
+  }
   if (!options.at_most) {
     result.judgement = Judgement::kPass;
     return result;

@@ -15,6 +15,8 @@
 
 namespace chamber {
 
+inline constexpr Duration kSustainedFor = std::chrono::milliseconds(500);
+
 struct OutageOptions {
   std::string workload = {};
   Which which = Which::kAll;
@@ -22,7 +24,7 @@ struct OutageOptions {
   std::string source = "scenario";       // where at_most comes from
   // A run of successes is sustained when it has so many operations and lasts so long without a failure between.
   std::uint64_t sustained_operations = 5;
-  Duration sustained_for = std::chrono::milliseconds(500);
+  Duration sustained_for = kSustainedFor;
   std::optional<Duration> slower_than = {};  // a success that took longer counts as a failure
   // A standstill of more than this is an outage. None: half a second, or at_most where that is less, but a tenth at
   // least.
@@ -35,10 +37,11 @@ struct OutageOptions {
 struct Outage {
   Instant from;
   Instant to;
-  bool over = true;          // false: no sustained run of successes came; `to` is when the last client had its answer
+  bool over = true;          // false: no sustained run of successes came; it lasted at least until `to`
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
   std::optional<Function> kind = {};  // only this kind of operation was down for the whole time; none: any kind
+  bool is_back_briefly = false;       // not over, but served from `to` to the end of the load
   [[nodiscard]] Duration length() const { return to - from; }
 };
 

@@ -66,6 +66,26 @@ TEST(Outage, SporadicSuccessesDoNotEndIt) {
   EXPECT_EQ(find_outages(builder.history(), {.workload = "w", .sustained_for = milliseconds(300)}).size(), 2);
 }
 
+TEST(Outage, ALongerSustainedForCatchesAPartialOutage) {
+  HistoryBuilder builder = steady(0, 0);
+  for (std::size_t i = 100; i <= 600; i += 100) builder.history().operations[i].outcome = Outcome::kUnknown;
+  OutageOptions options{.workload = "w", .at_most = milliseconds(3000)};
+  EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kPass);
+  options.sustained_for = milliseconds(2000);
+  EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kFail);
+}
+
+TEST(Outage, IsInconclusiveWhenTheLoadEndsBeforeSustainedForIsReached) {
+  HistoryBuilder builder = steady(3000, 4000);
+  OutageOptions options{.workload = "w", .at_most = milliseconds(2000), .sustained_for = milliseconds(8000)};
+  const CheckResult result = check_outage(builder.history(), options);
+  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(result.summary, HasSubstr("the longest 1.00s; the load ended before sustained_for"));
+  EXPECT_THAT(result.evidence, testing::Not(Contains(HasSubstr("not back"))));
+  options.at_most = milliseconds(900);
+  EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kFail);
+}
+
 TEST(Outage, CountsFromTheIntendedStartAndIgnoresThousandsThatOverlap) {
   HistoryBuilder builder = steady(3000, 5000);
   // Asked for before the outage, answered after it: neither shortens nor lengthens it.
