@@ -7,6 +7,8 @@ from .steps import ScenarioCase
 
 # A row of the table that `chamber list --markdown` writes; a unit test keeps it current.
 ROW = re.compile(r"^\| `([\w/-]+)` \|.*\| ([^|]+) \| [^|]+ \|$", re.MULTILINE)
+# Its faults must overlap, and injecting one takes longer on kind.
+BROKEN_EVERYWHERE = ("failover/loadbalancer-cut-off",)
 
 
 def substrates() -> dict[str, list[str]]:
@@ -15,10 +17,10 @@ def substrates() -> dict[str, list[str]]:
 
 
 def cases() -> list[ScenarioCase]:
-    """Each scenario runs healthy on every substrate that it can use, and broken on the first of them."""
+    """Each scenario runs healthy on every substrate that it can use, and broken on at least the first of them."""
     found = []
     for name, where in substrates().items():
         found += [ScenarioCase(name, substrate, "healthy") for substrate in where]
         if re.search(r"^fails_when:", pathlib.Path(f"scenarios/{name}.yaml").read_text(), re.MULTILINE):
-            found.append(ScenarioCase(name, where[0], "broken"))
+            found += [ScenarioCase(name, on, "broken") for on in (where if name in BROKEN_EVERYWHERE else where[:1])]
     return found
