@@ -82,10 +82,9 @@ class OutageFinder {
       }
     }
     if (open_) {
-      open_->over = false;
       // The load may end before a longer sustained_for is reached. The successes until then are no downtime.
-      open_->is_back_briefly = is_sustained(kSustainedFor);
-      open_->to = std::max(open_->is_back_briefly ? first_success_->start : last_answer_, open_->from);
+      open_->end = is_sustained(kSustainedFor) ? Outage::End::kUnconfirmed : Outage::End::kStillDown;
+      open_->to = std::max(open_->end == Outage::End::kUnconfirmed ? first_success_->start : last_answer_, open_->from);
       outages_.push_back(*open_);
     }
     return std::move(outages_);
@@ -138,7 +137,7 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
                     history.when(outage.to), outage.failed - outage.held_up,
                     outage.kind ? fmt::format("{} ", to_string(*outage.kind)) : "",
                     outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
-                    outage.over || outage.is_back_briefly ? "" : "; service was not back"));
+                    outage.end == Outage::End::kStillDown ? "; service was not back" : ""));
   }
   for (const Window& fault : fault_windows(history)) {
     const auto hit = std::find_if(outages.begin(), outages.end(),
@@ -152,7 +151,7 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
     result.evidence.push_back(
         fmt::format("{} at {}: first failure {} {} it, service {} {} after it", fault.what, history.when(fault.from),
                     human(std::chrono::abs(hit->from - fault.from)), hit->from < fault.from ? "before" : "after",
-                    last->over || last->is_back_briefly ? "back" : "not recovered", human(last->to - fault.from)));
+                    last->end == Outage::End::kStillDown ? "not recovered" : "back", human(last->to - fault.from)));
   }
 }
 
@@ -192,7 +191,7 @@ std::vector<Outage> find_downtime(const History& history, const OutageOptions& o
     Outage both = outage.length() > merged.back().length() ? outage : merged.back();
     both.from = merged.back().from;
     both.to = std::max(outage.to, merged.back().to);
-    both.over = outage.over && merged.back().over;
+    both.end = std::max(outage.end, merged.back().end);
     merged.back() = both;
   }
   return merged;
@@ -218,7 +217,7 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   const auto longest = std::max_element(outages.begin(), outages.end(),
                                         [](const Outage& a, const Outage& b) { return a.length() < b.length(); });
   const Duration observed = longest == outages.end() ? Duration::zero() : longest->length();
-  const bool back = outages.empty() || outages.back().over;
+  const bool back = outages.empty() || outages.back().end == Outage::End::kRecovered;
   result.summary = outages.empty() ? "no outage"
                                    : fmt::format("{} outage{}, the longest {}", outages.size(),
                                                  outages.size() == 1 ? "" : "s", human(observed));
@@ -226,8 +225,9 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   for (const Outage& outage : outages) total += outage.length();
   if (outages.size() > 1) result.summary += fmt::format(", {} in total", human(total));
   if (!back) {
-    result.summary += outages.back().is_back_briefly ? "; the load ended before sustained_for was reached"
-                                                     : "; service was not back when the load ended";
+    result.summary += outages.back().end == Outage::End::kUnconfirmed
+                          ? "; the load ended before sustained_for was reached"
+                          : "; service was not back when the load ended";
   }
   if (!options.at_most) {
     result.judgement = Judgement::kPass;

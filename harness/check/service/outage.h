@@ -35,13 +35,19 @@ struct OutageOptions {
 };
 
 struct Outage {
+  // From the best to the worst.
+  enum class End : std::uint8_t {
+    kRecovered,
+    kUnconfirmed,  // served from `to` on, but the load ended before sustained_for was reached
+    kStillDown,    // it lasted at least until `to`
+  };
+
   Instant from;
   Instant to;
-  bool over = true;          // false: no sustained run of successes came; it lasted at least until `to`
+  End end = End::kRecovered;
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
   std::optional<Function> kind = {};  // only this kind of operation was down for the whole time; none: any kind
-  bool is_back_briefly = false;       // not over, but served from `to` to the end of the load
   [[nodiscard]] Duration length() const { return to - from; }
 };
 

@@ -53,7 +53,7 @@ TEST(Outage, DoesNotLastUntilTheLookAtWhatIsLeft) {
   builder.add("w", 20'000, Function::kRead, 0, 1, 60'000, 60'005).final = true;
   const auto outages = find_outages(builder.history(), {.workload = "w"});
   ASSERT_EQ(outages.size(), 1);
-  EXPECT_FALSE(outages[0].over);
+  EXPECT_EQ(outages[0].end, Outage::End::kStillDown);
   EXPECT_EQ(outages[0].to, at_ms(9995));
 }
 
@@ -125,7 +125,7 @@ TEST(Outage, NotBackAtTheEndIsNoPass) {
   HistoryBuilder builder = steady(9000, 10'000);
   const auto outages = find_outages(builder.history(), {.workload = "w"});
   ASSERT_EQ(outages.size(), 1);
-  EXPECT_FALSE(outages[0].over);
+  EXPECT_EQ(outages[0].end, Outage::End::kStillDown);
   EXPECT_EQ(outages[0].to, at_ms(9995));
   const auto soon = check_outage(builder.history(), {.workload = "w", .at_most = std::chrono::seconds(5)});
   EXPECT_EQ(soon.judgement, Judgement::kInconclusive);
@@ -166,11 +166,12 @@ std::vector<Outage> twin(const History& history, const OutageOptions& options) {
     if (operations[i].outcome == Outcome::kOk) continue;
     std::size_t back = i + 1;
     while (back < operations.size() && !sustained_from(back)) ++back;
-    Outage outage{operations[i].intended, {}, back < operations.size(), 0};
+    Outage outage{operations[i].intended, {}};
     for (std::size_t k = i; k < back; ++k) outage.failed += operations[k].outcome == Outcome::kOk ? 0 : 1;
-    if (outage.over) {
+    if (back < operations.size()) {
       outage.to = std::max(outage.from, operations[back].start);
     } else {
+      outage.end = Outage::End::kStillDown;
       for (const Operation& operation : operations) outage.to = std::max(outage.to, operation.end);
     }
     outages.push_back(outage);
@@ -207,7 +208,7 @@ TEST(Outage, AgreesWithItsTwin) {
       for (std::size_t i = 0; i < outages.size(); ++i) {
         EXPECT_EQ(outages[i].from, expected[i].from);
         EXPECT_EQ(outages[i].to, expected[i].to);
-        EXPECT_EQ(outages[i].over, expected[i].over);
+        EXPECT_EQ(outages[i].end, expected[i].end);
         EXPECT_EQ(outages[i].failed, expected[i].failed);
       }
     }
