@@ -2,6 +2,8 @@
 
 #include <gmock/gmock.h>
 
+#include "scenarios/words/words.h"
+
 namespace chamber {
 namespace {
 
@@ -17,6 +19,19 @@ CheckResult result(const char* check, Judgement judgement) {
   result.check = check;
   result.judgement = judgement;
   return result;
+}
+
+TEST(ChecksOf, OnlyALongerSustainedForLetsAStallExplainMoreThanItsLength) {
+  const auto plan = language::make_plan({.file = "scenarios/failover/vault-leader-killed.yaml",
+                                         .overrides = {"checks=[{outage: vault.register, at_most: 2s}, "
+                                                       "{outage: identity.token, at_most: 2s, sustained_for: 3s}]",
+                                                       "fails_when.checks=[outage]"}},
+                                        language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  const auto checks = checks_of(*plan, {}, {});
+  ASSERT_TRUE(checks) << checks.error().message();
+  EXPECT_EQ(checks->at(0).added_by_stall, Duration::zero());
+  EXPECT_EQ(checks->at(1).added_by_stall, std::chrono::seconds(6));
 }
 
 TEST(Noticed, IsWhatFailedAsItMust) {
