@@ -1,7 +1,6 @@
 """Every part, and the tests in it. The night set has all parts; the landing check and `--quick` have the first few."""
 
 import dataclasses
-import pathlib
 import subprocess
 from collections.abc import Iterator
 
@@ -119,7 +118,7 @@ def server_parts() -> Iterator[Part]:
                (Ctest("night", 14),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
     yield Part("track-record", "upstream bugs on affected and unaffected releases", (*WITH_SERVERS, TRACK_RECORD_SERVERS),
-               (Matrix("track-record", defects=len(list(pathlib.Path("scenarios/track-record").glob("*.yaml")))),))
+               (Matrix("track-record", defects=sum(name.startswith("track-record/") for name in catalogue.substrates())),))
     count = 5
     for name, (number, _) in shares("release-matrix", count):
         yield Part(name, "a shard of the release matrix of `chamber init`, as an ordinary user", WITH_SERVERS,
