@@ -22,7 +22,8 @@ constexpr Duration kWindow = std::chrono::seconds(1);
 constexpr Duration kLead = std::chrono::milliseconds(1);
 // So long the waiting threads last at the full rate when every thread in use stops coming back.
 constexpr double kReserveSeconds = 0.002;
-// So many operations must have had their time since the last failure before a tail ends.
+// For so long none must have failed before a tail ends, and so many operations must have had their time.
+constexpr Duration kCalm = std::chrono::seconds(1);
 constexpr int kCalmOperations = 6;
 // Farther than any schedule's last number.
 constexpr std::uint64_t kFirstOfTail = 1ULL << 40;
@@ -341,7 +342,7 @@ std::optional<Schedule::Ticket> OpenLoop::Engine::extension_ticket() {
 
 // A ticket's time is never past: what can't be done at the rate is not late but left out.
 std::optional<Schedule::Ticket> OpenLoop::Engine::tail_ticket() {
-  const Duration calm = std::max(options_.calm, kCalmOperations * *tail_gap_);
+  const Duration calm = std::max(kCalm, kCalmOperations * *tail_gap_);
   const std::lock_guard lock(mutex_);
   const Duration since_begin = now() - begin_.load();
   const Duration at = std::max(tail_at_, since_begin);

@@ -31,10 +31,9 @@ struct LoadOptions {
   std::vector<RateStep> steps = {};         // one for a constant rate; several to find a capacity
   Arrivals arrivals = Arrivals::kConstant;  //
   // While operations are not served when the last step ends, the load goes on at the slowest step's rate: an outage
-  // that the load's end cuts off can't be judged. It ends when none has failed for `calm` and each kind of operation
+  // that the load's end cuts off can't be judged. It ends when none has failed for a second and each kind of operation
   // that failed has been served again, or after this time.
   Duration tail_most = {};
-  Duration calm = std::chrono::seconds(1);
   std::uint64_t seed = 1;                                // of the arrivals and of what each operation does
   Duration operation_timeout = std::chrono::seconds(5);  // the deadline of each, from its real start
   std::optional<Duration> start_timeout = {};            // later than this it is given up; none: operation_timeout

@@ -100,18 +100,6 @@ TEST_F(OpenLoopTest, GoesOnUntilServiceIsBack) {
   EXPECT_EQ(intended.size(), summary.counts.performed()) << "one after the other, at the rate";
 }
 
-TEST_F(OpenLoopTest, GoesOnUntilNothingHasFailedForTheGivenTime) {
-  std::atomic<int> calls = 0;
-  ScriptedWorkload workload([&](const Invocation&, Deadline) -> Reply {
-    return {.outcome = ++calls == 10 ? Outcome::kUnknown : Outcome::kOk};
-  });
-  LoadOptions options = at_rate(100, milliseconds(500));
-  options.tail_most = hours(1);
-  options.calm = milliseconds(2000);
-  const Instant began = now();
-  EXPECT_GE(run(workload, options).end - began, options.calm);
-}
-
 TEST_F(OpenLoopTest, GoesOnAtTheSlowestRateWhileOneKindHasNotBeenServedAgain) {
   ScriptedWorkload workload([](const Invocation& invocation, Deadline) -> Reply {
     return {.outcome = invocation.function == Function::kWrite ? Outcome::kUnknown : Outcome::kOk};

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "harness/check/testing/test_histories.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -21,7 +22,7 @@ CheckResult result(const char* check, Judgement judgement) {
   return result;
 }
 
-TEST(ChecksOf, OnlyALongerSustainedForLetsAStallExplainMoreThanItsLength) {
+TEST(ChecksOf, SustainedForAppliesOnlyToItsOwnCheck) {
   const auto plan = language::make_plan({.file = "scenarios/failover/vault-leader-killed.yaml",
                                          .overrides = {"checks=[{outage: vault.register, at_most: 2s}, "
                                                        "{outage: identity.token, at_most: 2s, sustained_for: 3s}]",
@@ -32,6 +33,15 @@ TEST(ChecksOf, OnlyALongerSustainedForLetsAStallExplainMoreThanItsLength) {
   ASSERT_TRUE(checks) << checks.error().message();
   EXPECT_EQ(checks->at(0).added_by_stall, Duration::zero());
   EXPECT_EQ(checks->at(1).added_by_stall, std::chrono::seconds(6));
+
+  HistoryBuilder builder;
+  for (std::uint32_t at = 0; at < 10'000; at += 10) {
+    const Outcome outcome = at % 1000 == 0 && at < 5000 ? Outcome::kUnknown : Outcome::kOk;
+    builder.add("vault.register", at, Function::kRead, 0, 1, at, at + 5, outcome);
+    builder.add("identity.token", at + 1, Function::kRead, 0, 1, at, at + 5, outcome);
+  }
+  EXPECT_EQ(checks->at(0).run(builder.history()).judgement, Judgement::kPass);
+  EXPECT_EQ(checks->at(1).run(builder.history()).judgement, Judgement::kFail);
 }
 
 TEST(Noticed, IsWhatFailedAsItMust) {

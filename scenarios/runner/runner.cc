@@ -16,6 +16,7 @@
 #include "harness/load/session.h"
 #include "harness/load/starvation_watch.h"
 #include "harness/net/wire/switch.h"
+#include "scenarios/language/load_steps.h"
 #include "scenarios/runner/alert_watch.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/runner/cell_fit.h"
@@ -23,7 +24,6 @@
 #include "scenarios/runner/clock_watch.h"
 #include "scenarios/runner/disk_watch.h"
 #include "scenarios/runner/fault_schedule.h"
-#include "scenarios/runner/load_options.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
@@ -107,6 +107,16 @@ Result<bool> commits_asynchronously(Platform& platform) {
   return false;
 }
 
+load::LoadOptions options_of(const language::LoadEntry& entry, const language::Plan& plan) {
+  load::LoadOptions options;
+  options.steps = load_steps(entry, *plan.duration);
+  options.tail_most = kLongestTail;
+  options.seed = Random(*plan.seed).fork(*entry.name()).next();
+  options.operation_timeout = *entry.timeout;
+  options.workers_most = static_cast<std::uint32_t>(**entry.clients);
+  return options;
+}
+
 WorkloadOutcome outcome_of(const Part& part) {
   const load::LoadCounts& counts = part.summary->counts;
   return {*part.entry->name(), counts.ok, counts.fail, counts.unknown, counts.dropped};
@@ -152,7 +162,7 @@ class Run {
     const auto observers = CHAMBER_TRY(start_observers());
     const FaultSchedule* schedule = nullptr;  // set before the load runs
     for (Part& part : parts_) {
-      load::LoadOptions options = CHAMBER_TRY(load_options(*part.entry, plan_));
+      load::LoadOptions options = options_of(*part.entry, plan_);
       options.extension = [&schedule] { return schedule->postponed(); };
       part.loop = std::make_unique<load::OpenLoop>(*part.workload, std::move(options), recorder_.get(), numbers_);
     }

@@ -174,11 +174,14 @@ std::vector<Outage> find_outages(const History& history, const OutageOptions& op
 std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
                                   const std::vector<const Operation*>& operations) {
   std::vector<Outage> found = find_outages(history, options, operations);
+  // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
+  OutageOptions narrow = options;
+  narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
   for (const auto& of_kind : by_kind(operations)) {
     std::vector<const Operation*> others = operations;
     std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
     if (others.empty()) return found;
-    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, options, others), found);
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, narrow, others), found);
   }
   std::ranges::stable_sort(found, {}, &Outage::from);
   std::vector<Outage> merged;

@@ -75,6 +75,18 @@ TEST(Outage, ALongerSustainedForCatchesAPartialOutage) {
   EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kFail);
 }
 
+TEST(Outage, ALongerSustainedForDoesNotHideAnOutageOfOneKind) {
+  HistoryBuilder builder = steady(0, 0);
+  for (const std::size_t i : {40U, 160U, 640U, 760U}) builder.history().operations[i].outcome = Outcome::kUnknown;
+  for (std::uint32_t at = 1000; at <= 7000; at += 2000) {
+    builder.add("w", 20'000 + at, Function::kRead, 0, 1, at, at + 5, Outcome::kUnknown);
+  }
+  for (const int length : {500, 1300}) {
+    const OutageOptions options{.workload = "w", .at_most = milliseconds(5000), .sustained_for = milliseconds(length)};
+    EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kFail) << length;
+  }
+}
+
 TEST(Outage, IsInconclusiveWhenTheLoadEndsBeforeSustainedForIsReached) {
   HistoryBuilder builder = steady(3000, 4000);
   OutageOptions options{.workload = "w", .at_most = milliseconds(2000), .sustained_for = milliseconds(8000)};
