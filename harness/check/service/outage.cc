@@ -39,9 +39,15 @@ std::vector<Attempt> attempts_of(const History& history, const OutageOptions& op
   return attempts;
 }
 
-// `known`: the outages of the other kinds, in order.
-void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector<Outage>& known,
-                         std::vector<Outage>& found) {
+bool covers(const std::vector<Outage>& outages, Instant at) {
+  const auto next = std::ranges::lower_bound(outages, at, {}, &Outage::to);
+  return next != outages.end() && next->from <= at;
+}
+
+// An attempt is explained if both the other kinds and the whole service were down. The first alone is not enough: a few
+// failures of a rare kind make a long outage of that kind, which is not counted anywhere.
+void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector<Outage>& of_others,
+                         const std::vector<Outage>& of_all, std::vector<Outage>& found) {
   constexpr std::uint64_t kLeastUnexplained = 3;
   Outage run;
   std::uint64_t unexplained = 0;
@@ -50,7 +56,6 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector
     run = {};
     unexplained = 0;
   };
-  auto next = known.begin();
   for (const Attempt& attempt : attempts) {
     if (!attempt.failed && !attempt.held_up) {
       end_run();
@@ -61,10 +66,35 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector
     run.to = at;
     run.kind = attempt.operation->function;
     run.held_up += attempt.held_up ? 1 : 0;
-    while (next != known.end() && next->to < at) ++next;
-    if (next == known.end() || at < next->from) ++unexplained;
+    if (!covers(of_others, at) || !covers(of_all, at)) ++unexplained;
   }
+  run.end = Outage::End::kStillDown;
   end_run();
+}
+
+// Joins the outages that overlap or are less than `gap` apart.
+std::vector<Outage> joined(std::vector<Outage> outages, Duration gap) {
+  std::ranges::stable_sort(outages, {}, &Outage::from);
+  std::vector<Outage> merged;
+  for (const Outage& outage : outages) {
+    if (merged.empty() || outage.from >= merged.back().to + gap) {
+      merged.push_back(outage);
+      continue;
+    }
+    Outage& last = merged.back();
+    // Two that overlap or touch share operations, so the counts are those of the longer one.
+    Outage both = outage.length() > last.length() ? outage : last;
+    if (outage.from > last.to) {
+      both.failed = last.failed + outage.failed;
+      both.held_up = last.held_up + outage.held_up;
+      if (last.kind != outage.kind) both.kind.reset();
+    }
+    both.from = last.from;
+    both.to = std::max(outage.to, last.to);
+    both.end = std::max(outage.end, last.end);
+    last = both;
+  }
+  return merged;
 }
 
 class OutageFinder {
@@ -177,27 +207,25 @@ std::vector<Outage> find_downtime(const History& history, const OutageOptions& o
   // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
   OutageOptions narrow = options;
   narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
+  const std::vector<Outage> of_all =
+      options.sustained_for > kSustainedFor ? find_outages(history, narrow, operations) : found;
   for (const auto& of_kind : by_kind(operations)) {
     std::vector<const Operation*> others = operations;
     std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
     if (others.empty()) return found;
-    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, narrow, others), found);
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, narrow, others), of_all,
+                        found);
   }
-  std::ranges::stable_sort(found, {}, &Outage::from);
-  std::vector<Outage> merged;
-  for (const Outage& outage : found) {
-    if (merged.empty() || outage.from >= merged.back().to) {
-      merged.push_back(outage);
-      continue;
+  Instant load_end;
+  for (const Operation* operation : operations) {
+    if (!operation->final) load_end = std::max(load_end, operation->intended);
+  }
+  for (Outage& outage : found) {
+    if (outage.kind && load_end - outage.to < options.sustained_for) {
+      outage.end = std::max(outage.end, Outage::End::kUnconfirmed);
     }
-    // The counts are those of the longer one: the two share operations.
-    Outage both = outage.length() > merged.back().length() ? outage : merged.back();
-    both.from = merged.back().from;
-    both.to = std::max(outage.to, merged.back().to);
-    both.end = std::max(outage.end, merged.back().end);
-    merged.back() = both;
   }
-  return merged;
+  return joined(std::move(found), Duration::zero());
 }
 
 std::string name_of_outage(const OutageOptions& options) {
@@ -215,12 +243,13 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
     result.summary = fmt::format("{} operations are too few to judge", result.operations);
     return result;
   }
-  const std::vector<Outage> outages = find_downtime(history, options, operations);
+  const std::vector<Outage> outages = joined(find_downtime(history, options, operations), options.sustained_for);
   add_evidence(history, outages, result);
   const auto longest = std::max_element(outages.begin(), outages.end(),
                                         [](const Outage& a, const Outage& b) { return a.length() < b.length(); });
   const Duration observed = longest == outages.end() ? Duration::zero() : longest->length();
-  const bool back = outages.empty() || outages.back().end == Outage::End::kRecovered;
+  const Outage::End end = outages.empty() ? Outage::End::kRecovered : std::ranges::max(outages, {}, &Outage::end).end;
+  const bool back = end == Outage::End::kRecovered;
   result.summary = outages.empty() ? "no outage"
                                    : fmt::format("{} outage{}, the longest {}", outages.size(),
                                                  outages.size() == 1 ? "" : "s", human(observed));
@@ -228,9 +257,8 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   for (const Outage& outage : outages) total += outage.length();
   if (outages.size() > 1) result.summary += fmt::format(", {} in total", human(total));
   if (!back) {
-    result.summary += outages.back().end == Outage::End::kUnconfirmed
-                          ? "; the load ended before sustained_for was reached"
-                          : "; service was not back when the load ended";
+    result.summary += end == Outage::End::kUnconfirmed ? "; the load ended before sustained_for was reached"
+                                                       : "; service was not back when the load ended";
   }
   if (!options.at_most) {
     result.judgement = Judgement::kPass;

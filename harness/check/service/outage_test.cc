@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <set>
 
 #include "harness/check/testing/test_histories.h"
 #include "harness/check/windows.h"
@@ -96,6 +97,61 @@ TEST(Outage, IsInconclusiveWhenTheLoadEndsBeforeSustainedForIsReached) {
   EXPECT_THAT(result.evidence, testing::Not(Contains(HasSubstr("not back"))));
   options.at_most = milliseconds(900);
   EXPECT_EQ(check_outage(builder.history(), options).judgement, Judgement::kFail);
+}
+
+// Adds a read every 200 ms to steady(). The writes of each stall are answered when it ends.
+HistoryBuilder with_write_stalls(const std::vector<std::pair<int, int>>& stalls,
+                                 const std::set<std::uint32_t>& failed_reads = {}) {
+  HistoryBuilder builder = steady(0, 0);
+  for (Operation& write : builder.history().operations) {
+    for (const auto& [from, to] : stalls) {
+      if (write.start >= at_ms(from) && write.start < at_ms(to)) write.end = at_ms(to + 5);
+    }
+  }
+  for (std::uint32_t at = 0; at < 10'000; at += 200) {
+    builder.add("w", 20'000 + at, Function::kRead, 0, 1, at, at + 5,
+                failed_reads.contains(at) ? Outcome::kFail : Outcome::kOk);
+  }
+  return builder;
+}
+
+CheckResult within_three_seconds(HistoryBuilder builder, Duration sustained_for = kSustainedFor) {
+  return check_outage(builder.history(),
+                      {.workload = "w", .at_most = milliseconds(3000), .sustained_for = sustained_for});
+}
+
+TEST(Outage, AFewFailedReadsDoNotHideAWriteStall) {
+  const CheckResult result = within_three_seconds(with_write_stalls({{2000, 6000}}, {2000, 3000, 4000, 5000, 6000}));
+  ASSERT_EQ(result.judgement, Judgement::kFail);
+  EXPECT_NEAR(result.budget->observed, 4, 0.05);
+}
+
+TEST(Outage, SustainedForJoinsStallsOfOneKind) {
+  EXPECT_EQ(within_three_seconds(with_write_stalls({{1000, 3000}, {4000, 6000}})).judgement, Judgement::kPass);
+  EXPECT_EQ(within_three_seconds(with_write_stalls({{1000, 3000}, {3200, 6000}})).judgement, Judgement::kFail);
+  const CheckResult result = within_three_seconds(with_write_stalls({{1000, 3000}, {4000, 6000}}), milliseconds(2000));
+  EXPECT_EQ(result.judgement, Judgement::kFail);
+  EXPECT_THAT(result.evidence, Contains(HasSubstr("0 write operations failed, 400 were answered")));
+}
+
+TEST(Outage, AStallOfOneKindNearTheEndIsNoPass) {
+  EXPECT_EQ(within_three_seconds(with_write_stalls({{8000, 9000}})).judgement, Judgement::kPass);
+  EXPECT_EQ(within_three_seconds(with_write_stalls({{8000, 9000}}), milliseconds(3000)).judgement,
+            Judgement::kInconclusive);
+  EXPECT_EQ(within_three_seconds(with_write_stalls({{8500, 10'100}})).judgement, Judgement::kInconclusive);
+  const CheckResult result = within_three_seconds(with_write_stalls({{8000, 9000}}, {7400}), milliseconds(3000));
+  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(result.evidence, Contains(HasSubstr("1 operations failed, 100 were answered")));
+}
+
+TEST(Outage, AKindThatNeverSucceedsAgainIsNoPass) {
+  HistoryBuilder builder = steady(8000, 8100);
+  for (const std::uint32_t at : {4000U, 5000U, 6000U}) {
+    builder.add("w", 20'000 + at, Function::kRead, 0, 1, at, at + 5, Outcome::kFail);
+  }
+  const CheckResult result = within_three_seconds(std::move(builder));
+  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(result.summary, HasSubstr("service was not back"));
 }
 
 TEST(Outage, CountsFromTheIntendedStartAndIgnoresThousandsThatOverlap) {
