@@ -61,6 +61,37 @@ TEST(EachKind, StalledWritesAreAnOutage) {
   EXPECT_EQ(check_outage(history, {.workload = "w", .at_most = milliseconds(1000)}).judgement, Judgement::kFail);
 }
 
+TEST(EachKind, OneServedWriteDoesNotEndAnOutageOfWrites) {
+  const auto judge = [](std::int64_t again) {
+    const History history = with_rare_writes([=](std::int64_t at, Operation& operation, History& names) {
+      writes_fail(2000, 4000)(at, operation, names);
+      writes_fail(again, again + 2000)(at, operation, names);
+    });
+    return check_outage(history, {.workload = "w", .at_most = milliseconds(3000)}).judgement;
+  };
+  EXPECT_EQ(judge(6000), Judgement::kFail);
+  EXPECT_EQ(judge(7000), Judgement::kPass);
+}
+
+Judgement recovery_within(int limit_ms, const Trouble& trouble) {
+  return check_recovery(with_rare_writes(trouble),
+                        {.workload = "w", .slower_than = milliseconds(100), .at_most = milliseconds(limit_ms)})
+      .judgement;
+}
+
+TEST(EachKind, RecoverySeesFailedWritesAfterALongerOutageOfReads) {
+  const Trouble trouble = [](std::int64_t at, Operation& operation, History& names) {
+    if (operation.function == Function::kRead && at <= 4010) operation.outcome = Outcome::kUnknown;
+    writes_fail(4000, 7000)(at, operation, names);
+  };
+  EXPECT_EQ(recovery_within(2000, trouble), Judgement::kFail);
+  EXPECT_EQ(recovery_within(3500, trouble), Judgement::kPass);
+}
+
+TEST(EachKind, RecoveryNeedsEveryKindBack) {
+  EXPECT_EQ(recovery_within(30'000, writes_fail(2000, 20'000)), Judgement::kInconclusive);
+}
+
 TEST(EachKind, ShortOutagesAddUp) {
   const History history = with_rare_writes([](std::int64_t at, Operation& operation, History&) {
     if (at < 16'000 && at % 2000 < 1000) operation.outcome = Outcome::kUnknown;

@@ -39,6 +39,20 @@ std::vector<Attempt> attempts_of(const History& history, const OutageOptions& op
   return attempts;
 }
 
+Outage join(const Outage& earlier, const Outage& later) {
+  // Two that overlap or touch share operations, so the counts are those of the longer one.
+  Outage both = later.length() > earlier.length() ? later : earlier;
+  if (later.from > earlier.to) {
+    both.failed = earlier.failed + later.failed;
+    both.held_up = earlier.held_up + later.held_up;
+    if (earlier.kind != later.kind) both.kind.reset();
+  }
+  both.from = earlier.from;
+  both.to = std::max(earlier.to, later.to);
+  both.end = std::max(earlier.end, later.end);
+  return both;
+}
+
 bool covers(const std::vector<Outage>& outages, Instant at) {
   const auto next = std::ranges::lower_bound(outages, at, {}, &Outage::to);
   return next != outages.end() && next->from <= at;
@@ -46,22 +60,34 @@ bool covers(const std::vector<Outage>& outages, Instant at) {
 
 // An attempt is explained if both the other kinds and the whole service were down. The first alone is not enough: a few
 // failures of a rare kind make a long outage of that kind, which is not counted anywhere.
-void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector<Outage>& of_others,
-                         const std::vector<Outage>& of_all, std::vector<Outage>& found) {
+void add_outages_of_kind(const std::vector<Attempt>& attempts, Duration sustained_for,
+                         const std::vector<Outage>& of_others, const std::vector<Outage>& of_all,
+                         std::vector<Outage>& found) {
   constexpr std::uint64_t kLeastUnexplained = 3;
   Outage run;
   std::uint64_t unexplained = 0;
+  Instant served_since = kNever;
+  bool recovered = true;  // from this kind's last outage
   const auto end_run = [&] {
-    if (unexplained >= kLeastUnexplained) found.push_back(run);
+    if (unexplained >= kLeastUnexplained) {
+      if (std::exchange(recovered, false)) {
+        found.push_back(run);
+      } else {
+        found.back() = join(found.back(), run);
+      }
+    }
     run = {};
     unexplained = 0;
   };
   for (const Attempt& attempt : attempts) {
+    const Instant at = attempt.operation->intended;
     if (!attempt.failed && !attempt.held_up) {
       end_run();
+      served_since = std::min(served_since, at);
+      recovered = recovered || at - served_since >= sustained_for;
       continue;
     }
-    const Instant at = attempt.operation->intended;
+    served_since = kNever;
     if (run.failed++ == 0) run.from = at;
     run.to = at;
     run.kind = attempt.operation->function;
@@ -70,31 +96,6 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, const std::vector
   }
   run.end = Outage::End::kStillDown;
   end_run();
-}
-
-// Joins the outages that overlap or are less than `gap` apart.
-std::vector<Outage> joined(std::vector<Outage> outages, Duration gap) {
-  std::ranges::stable_sort(outages, {}, &Outage::from);
-  std::vector<Outage> merged;
-  for (const Outage& outage : outages) {
-    if (merged.empty() || outage.from >= merged.back().to + gap) {
-      merged.push_back(outage);
-      continue;
-    }
-    Outage& last = merged.back();
-    // Two that overlap or touch share operations, so the counts are those of the longer one.
-    Outage both = outage.length() > last.length() ? outage : last;
-    if (outage.from > last.to) {
-      both.failed = last.failed + outage.failed;
-      both.held_up = last.held_up + outage.held_up;
-      if (last.kind != outage.kind) both.kind.reset();
-    }
-    both.from = last.from;
-    both.to = std::max(outage.to, last.to);
-    both.end = std::max(outage.end, last.end);
-    last = both;
-  }
-  return merged;
 }
 
 class OutageFinder {
@@ -201,31 +202,49 @@ std::vector<Outage> find_outages(const History& history, const OutageOptions& op
   return OutageFinder(history, options).find(std::move(operations));
 }
 
-std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
-                                  const std::vector<const Operation*>& operations) {
-  std::vector<Outage> found = find_outages(history, options, operations);
+std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
+                                         const std::vector<const Operation*>& operations) {
+  const auto kinds = by_kind(operations);
+  if (kinds.size() < 2) return {};
   // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
   OutageOptions narrow = options;
   narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
-  const std::vector<Outage> of_all =
-      options.sustained_for > kSustainedFor ? find_outages(history, narrow, operations) : found;
-  for (const auto& of_kind : by_kind(operations)) {
+  const std::vector<Outage> of_all = find_outages(history, narrow, operations);
+  std::vector<Outage> found;
+  for (const auto& of_kind : kinds) {
     std::vector<const Operation*> others = operations;
     std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
-    if (others.empty()) return found;
-    add_outages_of_kind(attempts_of(history, options, of_kind.second), find_outages(history, narrow, others), of_all,
-                        found);
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), options.sustained_for,
+                        find_outages(history, narrow, others), of_all, found);
   }
   Instant load_end;
   for (const Operation* operation : operations) {
     if (!operation->final) load_end = std::max(load_end, operation->intended);
   }
   for (Outage& outage : found) {
-    if (outage.kind && load_end - outage.to < options.sustained_for) {
-      outage.end = std::max(outage.end, Outage::End::kUnconfirmed);
-    }
+    if (load_end - outage.to < options.sustained_for) outage.end = std::max(outage.end, Outage::End::kUnconfirmed);
   }
-  return joined(std::move(found), Duration::zero());
+  return found;
+}
+
+std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
+                                  const std::vector<const Operation*>& operations) {
+  std::vector<Outage> found = find_outages(history, options, operations);
+  std::ranges::copy(find_outages_by_kind(history, options, operations), std::back_inserter(found));
+  std::ranges::stable_sort(found, {}, &Outage::from);
+  std::vector<Outage> merged;
+  Instant open_until;
+  for (const Outage& outage : found) {
+    // Between two outages of the whole service, find_outages() has already applied sustained_for.
+    const Duration gap = outage.kind ? options.sustained_for : Duration::zero();
+    if (merged.empty() || outage.from >= std::max(open_until, merged.back().to + gap)) {
+      merged.push_back(outage);
+    } else {
+      merged.back() = join(merged.back(), outage);
+    }
+    open_until = std::max(open_until, outage.to + gap);
+  }
+  return merged;
 }
 
 std::string name_of_outage(const OutageOptions& options) {
@@ -243,7 +262,7 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
     result.summary = fmt::format("{} operations are too few to judge", result.operations);
     return result;
   }
-  const std::vector<Outage> outages = joined(find_downtime(history, options, operations), options.sustained_for);
+  const std::vector<Outage> outages = find_downtime(history, options, operations);
   add_evidence(history, outages, result);
   const auto longest = std::max_element(outages.begin(), outages.end(),
                                         [](const Outage& a, const Outage& b) { return a.length() < b.length(); });

@@ -59,10 +59,14 @@ struct Outage {
 [[nodiscard]] std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
                                                std::vector<const Operation*> operations);
 
-// The outages of find_outages(), extended by those of a single kind of operation: commits that stall while reads are
-// answered. Such an outage runs from the first to the last of consecutive operations of that kind that failed or were
-// held up. It needs three of them while the other kinds were served, because a rare kind may not have been tried
-// between two outages of the whole service.
+// The outages of a single kind of operation, kind by kind: commits that stall while reads are answered. Such an outage
+// runs from the first to the last of consecutive operations of that kind that failed or were held up. It needs three of
+// them while the other kinds were served, because a rare kind may not have been tried between two outages of the whole
+// service. Two of them are one unless the kind succeeded for sustained_for between them.
+[[nodiscard]] std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
+                                                       const std::vector<const Operation*>& operations);
+
+// The outages of find_outages() and find_outages_by_kind(), joined and in order of time.
 [[nodiscard]] std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
                                                 const std::vector<const Operation*>& operations);
 

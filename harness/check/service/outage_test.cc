@@ -154,6 +154,17 @@ TEST(Outage, AKindThatNeverSucceedsAgainIsNoPass) {
   EXPECT_THAT(result.summary, HasSubstr("service was not back"));
 }
 
+TEST(Outage, ALateStartDoesNotJoinTwoOutages) {
+  HistoryBuilder builder = steady(2000, 6800);
+  for (Operation& operation : builder.history().operations) {
+    if (operation.intended < at_ms(4000) || operation.intended >= at_ms(4800)) continue;
+    operation.outcome = Outcome::kOk;
+    operation.start = std::max(operation.start, at_ms(4400));
+    operation.end = operation.start + milliseconds(5);
+  }
+  EXPECT_EQ(within_three_seconds(std::move(builder)).judgement, Judgement::kPass);
+}
+
 TEST(Outage, CountsFromTheIntendedStartAndIgnoresThousandsThatOverlap) {
   HistoryBuilder builder = steady(3000, 5000);
   // Asked for before the outage, answered after it: neither shortens nor lengthens it.
