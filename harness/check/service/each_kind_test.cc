@@ -61,16 +61,18 @@ TEST(EachKind, StalledWritesAreAnOutage) {
   EXPECT_EQ(check_outage(history, {.workload = "w", .at_most = milliseconds(1000)}).judgement, Judgement::kFail);
 }
 
-TEST(EachKind, OneServedWriteDoesNotEndAnOutageOfWrites) {
-  const auto judge = [](std::int64_t again) {
-    const History history = with_rare_writes([=](std::int64_t at, Operation& operation, History& names) {
+TEST(EachKind, SustainedForCountsFromASuccessToTheNextFailure) {
+  const auto judge = [](int sustained_ms) {
+    const History history = with_rare_writes([](std::int64_t at, Operation& operation, History& names) {
       writes_fail(2000, 4000)(at, operation, names);
-      writes_fail(again, again + 2000)(at, operation, names);
+      writes_fail(6000, 8000)(at, operation, names);
     });
-    return check_outage(history, {.workload = "w", .at_most = milliseconds(3000)}).judgement;
+    return check_outage(history,
+                        {.workload = "w", .at_most = milliseconds(3000), .sustained_for = milliseconds(sustained_ms)})
+        .judgement;
   };
-  EXPECT_EQ(judge(6000), Judgement::kFail);
-  EXPECT_EQ(judge(7000), Judgement::kPass);
+  EXPECT_EQ(judge(1001), Judgement::kFail);
+  EXPECT_EQ(judge(1000), Judgement::kPass);
 }
 
 Judgement recovery_within(int limit_ms, const Trouble& trouble) {
@@ -90,6 +92,12 @@ TEST(EachKind, RecoverySeesFailedWritesAfterALongerOutageOfReads) {
 
 TEST(EachKind, RecoveryNeedsEveryKindBack) {
   EXPECT_EQ(recovery_within(30'000, writes_fail(2000, 20'000)), Judgement::kInconclusive);
+  const Trouble three_last_tries = [](std::int64_t at, Operation& operation, History&) {
+    if (at != 9300 && at != 9500 && at != 9700) return;
+    operation.function = Function::kCas;
+    operation.outcome = Outcome::kUnknown;
+  };
+  EXPECT_EQ(recovery_within(30'000, three_last_tries), Judgement::kInconclusive);
 }
 
 TEST(EachKind, ShortOutagesAddUp) {

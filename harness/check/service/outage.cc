@@ -84,9 +84,9 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, Duration sustaine
     if (!attempt.failed && !attempt.held_up) {
       end_run();
       served_since = std::min(served_since, at);
-      recovered = recovered || at - served_since >= sustained_for;
       continue;
     }
+    recovered = recovered || served_since <= at - sustained_for;
     served_since = kNever;
     if (run.failed++ == 0) run.from = at;
     run.to = at;

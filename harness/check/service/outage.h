@@ -62,7 +62,7 @@ struct Outage {
 // The outages of a single kind of operation, kind by kind: commits that stall while reads are answered. Such an outage
 // runs from the first to the last of consecutive operations of that kind that failed or were held up. It needs three of
 // them while the other kinds were served, because a rare kind may not have been tried between two outages of the whole
-// service. Two of them are one unless the kind succeeded for sustained_for between them.
+// service. Two of them are one unless the kind succeeded and then did not fail for sustained_for.
 [[nodiscard]] std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
                                                        const std::vector<const Operation*>& operations);
 

@@ -94,8 +94,8 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
   // A rare kind of operation that stays down is too small a share to make a slice bad.
   const OutageOptions slow{.slower_than = options.slower_than};
   for (const Outage& outage : find_outages_by_kind(history, slow, operations_of(history, options.workload))) {
-    if (outage.length() < options.slice) continue;  // the share of its slice decides
     back = back && outage.end != Outage::End::kStillDown;
+    if (outage.length() < options.slice) continue;  // the share of its slice decides
     if (!outage.kind || outage.to - lifted <= observed) continue;
     observed = outage.to - lifted;
     result.evidence.push_back(

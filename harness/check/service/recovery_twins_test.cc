@@ -66,8 +66,8 @@ TEST(Recovery, AgreesWithItsTwin) {
     Judgement expected = pass_if((last_bad + 1) * options.slice <= options.at_most);
     for (const Outage& outage :
          find_outages_by_kind(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
-      if (outage.length() < options.slice) continue;
       if (outage.end == Outage::End::kStillDown) back = false;
+      if (outage.length() < options.slice) continue;
       if (lifted && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
     }
     if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
