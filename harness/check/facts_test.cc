@@ -161,6 +161,19 @@ TEST(RolesChanged, WhoeverHasItWhenNobodyHadItBeforeDoesNotCount) {
   EXPECT_EQ(check_roles_changed(builder.history(), {"vault.leader"}).judgement, Judgement::kInconclusive);
 }
 
+TEST(RolesChanged, IsInconclusiveWhenAnyFaultIsNotProven) {
+  for (const bool withdrawn : {false, true}) {
+    HistoryBuilder builder;
+    builder.event(1, EventKind::kRoleChange, "role", "a");
+    builder.event(10, EventKind::kFaultStart, "partition a");
+    builder.event(11, EventKind::kFaultProved, "partition a");
+    EXPECT_EQ(check_roles_changed(builder.history(), {"role"}).judgement, Judgement::kFail);
+    if (!withdrawn) builder.event(20, EventKind::kFaultStart, "kill role");
+    builder.event(21, EventKind::kFaultNotProved, withdrawn ? "partition a" : "kill role");
+    EXPECT_EQ(check_roles_changed(builder.history(), {"role"}).judgement, Judgement::kInconclusive) << withdrawn;
+  }
+}
+
 TEST(RolesChanged, FailsWhenAProvenFaultCausesNoFailoverInTime) {
   HistoryBuilder builder;
   const auto judge = [&](const RolesChangedOptions& options) {

@@ -141,7 +141,8 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
     result.summary = "no fault started";
     return result;
   }
-  bool can_tell = true;
+  // A fault that found no target names no node, so it may be missing from the failovers.
+  bool can_tell = std::ranges::count(history.events, EventKind::kFaultNotProved, &Event::kind) == 0;
   std::set<const Event*> in_time;
   std::map<const Event*, Duration> took;  // since the last fault before it
   const std::vector<Failover> failovers = failovers_of(history, faults, role);
