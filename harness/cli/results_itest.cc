@@ -50,11 +50,11 @@ void insert_runs(results::Database& database) {
         const int day = i * 365 / kRuns;
         runs += fmt::format(
             "{}('{:016x}', '{:016x}', {}, 'family/scenario-{:02}', 'production', 'complete', 'complete', 'local', "
-            "'2026-{:02}-{:02}T10:00:00Z', '{}', '', 'v{}', '; vault=1.21.0; postgres=15.20 + 3.1.2;', {}, 40, "
+            "'2026-{:02}-{:02}T10:00:00Z', '{}', '', 'v{}', '; vault=1.21.{}; postgres=15.20 + 3.1.2;', {}, 40, "
             "'chamber run', "
             "'/results/runs/{}')",
             i == first ? "" : ", ", i, i - i % 40 / 39, i % 40 == 39 ? 2 : 1, i / 40 % kScenarios, day / 31 + 1,
-            day % 28 + 1, i % 40 == 38 ? "failed" : "passed", i / 1000, 8 + i % 10, i);
+            day % 28 + 1, i % 40 == 38 ? "failed" : "passed", i / 1000, i / 1000, 8 + i % 10, i);
         for (int j = 0; j < 6; ++j) {
           figures +=
               fmt::format("{}('{:016x}', 'figure {}', {}, 's', 6)", i == first && j == 0 ? "" : ", ", i, j, 1 + i % 7);
@@ -82,6 +82,7 @@ void ask_everything(const std::string& place) {
   within_a_second("list", [&] { return store.list({}, 30); });
   within_a_second("show", [&] { return store.show("0000000000001000"); });
   within_a_second("compare", [&] { return store.compare("v41", "v42", {}); });
+  within_a_second("versions", [&] { return store.compare("vault=1.21.41", "vault=1.21.42", {}); });
   within_a_second("trend", [&] { return store.trend({.scenario = "scenario-07"}); });
   for (const bool pass : {false, true}) {
     ASSERT_TRUE(store.record_verdict("v41", {.gate = "release", .about = "", .judged = "2026-11-21", .pass = pass}));

@@ -192,9 +192,8 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
 Result<Answer> Store::trend(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(
-      "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value "
-      "FROM chamber_runs AS r JOIN chamber_figures AS f ON f.run = r.id" +
-          where.text() + " ORDER BY r.started, r.id",
+      "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value" +
+          where.from_figures() + " ORDER BY r.started, r.id",
       where.values()));
   if (rows.empty())
     return fail(ErrorKind::kInput, "no run of '{}' is stored; see `chamber results list`", filter.scenario);

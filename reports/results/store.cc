@@ -71,9 +71,8 @@ Result<std::size_t> Store::add(const std::vector<KeptRun>& runs) {
 Result<std::vector<Store::Point>> Store::points(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(
-      "SELECT r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) AS day, AVG(f.value), MIN(f.budget), COUNT(*) FROM "
-      "chamber_runs AS r JOIN chamber_figures AS f ON f.run = r.id" +
-          where.text() + " GROUP BY r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) ORDER BY 1, 2, 3, 4",
+      "SELECT r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) AS day, AVG(f.value), MIN(f.budget), COUNT(*)" +
+          where.from_figures() + " GROUP BY r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) ORDER BY 1, 2, 3, 4",
       where.values()));
   std::vector<Point> points;
   for (const Row& row : rows) {

@@ -33,17 +33,20 @@ void Where::add(const std::string& condition, const std::string& value) {
   text_ += fmt::format("{} {}${}", text_.empty() ? " WHERE" : " AND", condition, values_.size());
 }
 
+// CROSS JOIN makes SQLite filter the runs first. With JOIN and a LIKE filter it looks up the run of every figure.
+std::string Where::from_figures() const {
+  return fmt::format(" FROM chamber_runs AS r CROSS JOIN chamber_figures AS f{} f.run = r.id",
+                     text_.empty() ? " WHERE" : text_ + " AND");
+}
+
 double rounded(double value) {
   constexpr double kThousand = 1000;
   return std::round(value * kThousand) / kThousand;
 }
 
 Result<std::vector<Measured>> figures_where(Database& database, const Where& where) {
-  const auto rows = CHAMBER_TRY(database.run(
-      "SELECT r.scenario, f.name, f.unit, f.value FROM chamber_runs AS r JOIN chamber_figures AS f ON f.run = "
-      "r.id" +
-          where.text(),
-      where.values()));
+  const auto rows =
+      CHAMBER_TRY(database.run("SELECT r.scenario, f.name, f.unit, f.value" + where.from_figures(), where.values()));
   std::vector<Measured> figures;
   for (const Row& row : rows) figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3])});
   return figures;

@@ -16,6 +16,8 @@ class Where {
   void add(const std::string& condition, const std::string& value);
   // " WHERE r.scenario = $1 AND …", or nothing. The table of runs is r.
   [[nodiscard]] std::string text() const { return text_; }
+  // " FROM … WHERE …" for one row per figure of these runs. The table of figures is f.
+  [[nodiscard]] std::string from_figures() const;
   [[nodiscard]] const std::vector<Value>& values() const { return values_; }
 
  private:
