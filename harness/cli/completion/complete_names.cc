@@ -1,10 +1,15 @@
 #include "harness/cli/completion/complete_names.h"
 
+#include <dirent.h>
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <sys/file.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 
 #include "fixtures/registry/services.h"
@@ -90,29 +95,33 @@ Names matrices(const NamesRequest&) {
   return {names.begin(), names.end()};
 }
 
-// Without a look at its ledger, as list_runs() has: there may be thousands of runs, and few cells.
-bool lives(const fs::path& cell) {
-  std::error_code error;
-  if (!fs::exists(cell / kControlSocket, error)) return false;
-  const Fd lock(open((cell / "lock").c_str(), O_RDONLY | O_CLOEXEC));
-  return lock.valid() && flock(lock.get(), LOCK_SH | LOCK_NB) != 0;
+// The names of the run directories that have this file, in order. There may be thousands, and std::filesystem would
+// take twice as long.
+Names runs_with(const fs::path& root, std::string_view file) {
+  Names names;
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir(root.c_str()), closedir);
+  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
+    const std::string_view name = entry->d_name;
+    if (name == "." || name == "..") continue;
+    if (faccessat(dirfd(folder.get()), fmt::format("{}/{}", name, file).c_str(), F_OK, 0) == 0)
+      names.emplace_back(name);
+  }
+  std::ranges::sort(names);
+  return names;
 }
 
+// Without a look at their ledgers, as list_runs() has.
 Names cells(const NamesRequest& request) {
-  std::set<std::string> names;
-  for (const fs::path& folder : children(request.runs)) {
-    if (lives(folder)) names.insert(folder.filename());
-  }
-  return {names.begin(), names.end()};
+  Names names = runs_with(request.runs, kControlSocket);
+  std::erase_if(names, [&](const std::string& name) {
+    const Fd lock(open((request.runs / name / "lock").c_str(), O_RDONLY | O_CLOEXEC));
+    return !lock.valid() || flock(lock.get(), LOCK_SH | LOCK_NB) == 0;
+  });
+  return names;
 }
 
 Names runs(const NamesRequest& request) {
-  std::set<std::string> names;
-  std::error_code error;
-  for (const fs::path& folder : children(request.runs)) {
-    if (fs::exists(folder / kLedger, error)) names.insert(folder.filename());
-  }
-  return {names.begin(), names.end()};
+  return runs_with(request.runs, kLedger);
 }
 
 // Each has a log: vault-0.vault.log
