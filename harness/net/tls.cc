@@ -161,7 +161,10 @@ Result<std::shared_ptr<TlsContext>> TlsContext::client(const TlsClientOptions& o
   CHAMBER_CHECK(trust(context, options.ca_pem));
   if (options.certificate) CHAMBER_CHECK(show(context, *options.certificate));
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
-  if (options.outdated) {
+  if (options.versions == TlsVersions::kOnly12 && SSL_CTX_set_max_proto_version(context, TLS1_2_VERSION) != 1) {
+    return openssl::failure("selecting TLS 1.2");
+  }
+  if (options.versions == TlsVersions::kOutdated) {
     // Whoever takes it has taken it, whatever certificate he shows. OpenSSL itself speaks it at level 0 alone.
     SSL_CTX_set_verify(context, SSL_VERIFY_NONE, nullptr);
     SSL_CTX_set_security_level(context, 0);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,12 +12,18 @@
 
 namespace chamber {
 
+enum class TlsVersions : std::uint8_t {
+  kCurrent,   // 1.2 or later
+  kOnly12,    // a resumed session needs no key exchange, which it does in 1.3
+  kOutdated,  // 1.1 at most and any certificate, to see whether a server still accepts that
+};
+
 struct TlsClientOptions {
   std::string ca_pem;                       // who may have signed the server's certificate; nobody else
   std::string server_name;                  // DNS name (also sent as SNI) or IP address it must be for
   std::optional<KeyPair> certificate = {};  // shown when the server asks for one
   bool resume = true;                       // take up earlier sessions: no second full handshake
-  bool outdated = false;                    // 1.1 at most, to see who still takes that
+  TlsVersions versions = TlsVersions::kCurrent;
 };
 
 struct TlsServerOptions {

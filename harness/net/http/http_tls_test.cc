@@ -48,15 +48,24 @@ TEST_F(Tls, MakesCalls) {
 }
 
 // To see who still takes an old TLS one must be able to speak it, whatever OpenSSL's own settings are.
-TEST_F(Tls, AnOutdatedClientIsTakenByOutdatedServersAlone) {
+TEST_F(Tls, AClientOffersNoNewerVersionThanItShould) {
   const KeyPair pair = authority_.issue(vault_).value();
-  for (const int oldest : {TLS1_VERSION, TLS1_2_VERSION}) {
+  struct Case {
+    TlsVersions client;
+    int oldest;  // of the server
+    bool connects;
+  };
+  for (const Case one :
+       {Case{TlsVersions::kOutdated, TLS1_VERSION, true}, Case{TlsVersions::kOutdated, TLS1_2_VERSION, false},
+        Case{TlsVersions::kOnly12, TLS1_2_VERSION, true}, Case{TlsVersions::kOnly12, TLS1_3_VERSION, false},
+        Case{TlsVersions::kCurrent, TLS1_3_VERSION, true}}) {
     std::array<int, 2> ends{};
     ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()), 0);
-    const std::jthread server([&pair, oldest, end = Fd(ends[1])] {
+    const std::jthread server([&pair, oldest = one.oldest, end = Fd(ends[1])] {
       const openssl::ContextPtr context(SSL_CTX_new(TLS_server_method()));
       SSL_CTX_set_security_level(context.get(), 0);
       SSL_CTX_set_min_proto_version(context.get(), oldest);
+      SSL_CTX_set_num_tickets(context.get(), 0);  // writing one to a client that has left would raise SIGPIPE
       SSL_CTX_use_certificate(context.get(), openssl::certificates_from_pem(pair.certificate_pem)->front().get());
       SSL_CTX_use_PrivateKey(context.get(), openssl::key_from_pem(pair.key_pem)->get());
       const openssl::SslPtr ssl(SSL_new(context.get()));
@@ -64,10 +73,13 @@ TEST_F(Tls, AnOutdatedClientIsTakenByOutdatedServersAlone) {
       SSL_accept(ssl.get());
     });
     Stream client = Stream::adopt(Fd(ends[0])).value();
-    const auto context = TlsContext::client(
-        {.ca_pem = authority_.certificate_pem(), .server_name = "any", .resume = false, .outdated = true});
+    const auto context = TlsContext::client({.ca_pem = authority_.certificate_pem(),
+                                             .server_name = one.client == TlsVersions::kOutdated ? "any" : "vault-0",
+                                             .resume = false,
+                                             .versions = one.client});
     ASSERT_TRUE(context) << context.error().message();
-    EXPECT_EQ(client.start_tls(*context, soon()).ok(), oldest == TLS1_VERSION);
+    EXPECT_EQ(client.start_tls(*context, soon()).ok(), one.connects)
+        << static_cast<int>(one.client) << ", " << one.oldest;
   }
 }
 
@@ -90,7 +102,10 @@ TEST_F(Tls, RefusesWrongNamesStrangersAndExpiredCertificates) {
   const auto expired = serve(old);
   Endpoint of_stranger = endpoint(*server, "vault-0");
   of_stranger.tls->ca_pem = stranger.certificate_pem();
-  for (const Endpoint& wrong : {endpoint(*server, "vault-1"), of_stranger, endpoint(*expired, "vault-0")}) {
+  Endpoint expired_with_12 = endpoint(*expired, "vault-0");
+  expired_with_12.tls->versions = TlsVersions::kOnly12;
+  for (const Endpoint& wrong :
+       {endpoint(*server, "vault-1"), of_stranger, endpoint(*expired, "vault-0"), expired_with_12}) {
     Client client(wrong);
     const auto outcome = client.call({}, soon());
     ASSERT_FALSE(outcome.has_value());
