@@ -100,6 +100,41 @@ TEST(EachKind, RecoveryNeedsEveryKindBack) {
   EXPECT_EQ(recovery_within(30'000, three_last_tries), Judgement::kInconclusive);
 }
 
+// Every `period_ms` an operation is a write, and those that `is_slow` picks take 120 ms.
+CheckResult recovery_of_slow_writes(std::int64_t period_ms, const std::function<bool(std::int64_t)>& is_slow) {
+  const History history = with_rare_writes([&](std::int64_t at, Operation& operation, History&) {
+    operation.function = at % period_ms == 0 ? Function::kWrite : Function::kRead;
+    if (at % period_ms == 0 && is_slow(at)) operation.end = at_ms(at + 120);
+  });
+  // No slice of all operations is bad with this share.
+  return check_recovery(
+      history, {.workload = "w", .slower_than = milliseconds(100), .share = 0.8, .at_most = milliseconds(3000)});
+}
+
+TEST(EachKind, ShortBurstsOfAFrequentKindDoNotDelayRecovery) {
+  const auto burst = [](std::int64_t at, std::int64_t from) { return at >= from && at < from + 60; };
+  const CheckResult near =
+      recovery_of_slow_writes(20, [&](std::int64_t at) { return burst(at, 15'000) || burst(at, 15'500); });
+  EXPECT_EQ(near.judgement, Judgement::kPass) << near.summary;
+  const CheckResult far = recovery_of_slow_writes(
+      20, [&](std::int64_t at) { return burst(at, 1000) || burst(at, 15'000) || at % 400 == 0; });
+  EXPECT_EQ(far.judgement, Judgement::kPass) << far.summary;
+}
+
+TEST(EachKind, ARareKindThatKeepsRelapsingHasNotRecovered) {
+  EXPECT_EQ(recovery_of_slow_writes(100, [](std::int64_t at) { return at % 1000 < 400; }).judgement, Judgement::kFail);
+  EXPECT_EQ(recovery_of_slow_writes(100, [](std::int64_t at) { return at < 12'000 && at % 400 != 0; }).judgement,
+            Judgement::kFail);
+  EXPECT_EQ(recovery_of_slow_writes(100, [](std::int64_t at) { return at < 6000 && at % 400 != 0; }).judgement,
+            Judgement::kPass);
+}
+
+TEST(EachKind, RecoveryNamesTheKindThatWasNotBack) {
+  const CheckResult result = recovery_of_slow_writes(20, [](std::int64_t at) { return at >= 19'940; });
+  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(result.evidence, testing::Contains("the last 3 write operations failed or were slow"));
+}
+
 TEST(EachKind, ShortOutagesAddUp) {
   const History history = with_rare_writes([](std::int64_t at, Operation& operation, History&) {
     if (at < 16'000 && at % 2000 < 1000) operation.outcome = Outcome::kUnknown;

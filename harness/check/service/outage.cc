@@ -70,11 +70,8 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, Duration sustaine
   bool recovered = true;  // from this kind's last outage
   const auto end_run = [&] {
     if (unexplained >= kLeastUnexplained) {
-      if (std::exchange(recovered, false)) {
-        found.push_back(run);
-      } else {
-        found.back() = join(found.back(), run);
-      }
+      run.is_relapse = !std::exchange(recovered, false);
+      found.push_back(run);
     }
     run = {};
     unexplained = 0;
@@ -230,7 +227,13 @@ std::vector<Outage> find_outages_by_kind(const History& history, const OutageOpt
 std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
                                   const std::vector<const Operation*>& operations) {
   std::vector<Outage> found = find_outages(history, options, operations);
-  std::ranges::copy(find_outages_by_kind(history, options, operations), std::back_inserter(found));
+  for (const Outage& outage : find_outages_by_kind(history, options, operations)) {
+    if (outage.is_relapse) {
+      found.back() = join(found.back(), outage);
+    } else {
+      found.push_back(outage);
+    }
+  }
   std::ranges::stable_sort(found, {}, &Outage::from);
   std::vector<Outage> merged;
   Instant open_until;

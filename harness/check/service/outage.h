@@ -48,6 +48,7 @@ struct Outage {
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
   std::optional<Function> kind = {};  // only this kind of operation was down for the whole time; none: any kind
+  bool is_relapse = false;            // its kind had not been back for sustained_for since its previous outage
   [[nodiscard]] Duration length() const { return to - from; }
 };
 
@@ -62,7 +63,7 @@ struct Outage {
 // The outages of a single kind of operation, kind by kind: commits that stall while reads are answered. Such an outage
 // runs from the first to the last of consecutive operations of that kind that failed or were held up. It needs three of
 // them while the other kinds were served, because a rare kind may not have been tried between two outages of the whole
-// service. Two of them are one unless the kind succeeded and then did not fail for sustained_for.
+// service.
 [[nodiscard]] std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
                                                        const std::vector<const Operation*>& operations);
 

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -52,6 +54,18 @@ bool is_bad(const Slice& slice, double share) {
   return good < share * static_cast<double>(slice.all);
 }
 
+// Whether it lasted for a slice, or most operations of its kind were bad in the slice that ends with it. Otherwise it
+// is a short burst of a frequent kind, which the share of all operations judges.
+bool dominates_its_slice(const History& history, SortedOperations all, const Outage& outage,
+                         const RecoveryOptions& options) {
+  if (outage.length() >= options.slice) return true;
+  std::vector<const Operation*> own;
+  std::ranges::copy_if(
+      within(all, outage.to - options.slice + Duration(1), options.slice), std::back_inserter(own),
+      [&](const Operation* operation) { return !operation->final && operation->function == outage.kind; });
+  return is_bad(count(history, own, options.slower_than), 0.5);
+}
+
 }  // namespace
 
 CheckResult check_recovery(const History& history, const RecoveryOptions& options) {
@@ -91,15 +105,24 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
                                           human(from), slice.failed, slice.all, slice.slow, human(slice.longest)));
   }
-  // A rare kind of operation that stays down is too small a share to make a slice bad.
-  const OutageOptions slow{.slower_than = options.slower_than};
-  for (const Outage& outage : find_outages_by_kind(history, slow, operations_of(history, options.workload))) {
-    back = back && outage.end != Outage::End::kStillDown;
-    if (outage.length() < options.slice) continue;  // the share of its slice decides
-    if (!outage.kind || outage.to - lifted <= observed) continue;
+  // A rare kind of operation that is down is too small a share to make a slice bad.
+  std::vector<const Operation*> all = operations_of(history, options.workload);
+  std::ranges::stable_sort(all, {}, &Operation::intended);
+  std::optional<Function> last_back;
+  for (const Outage& outage : find_outages_by_kind(history, {.slower_than = options.slower_than}, all)) {
+    if (!outage.kind) continue;
+    if (outage.end == Outage::End::kStillDown) {
+      back = false;
+      result.evidence.push_back(
+          fmt::format("the last {} {} operations failed or were slow", outage.failed, to_string(*outage.kind)));
+    }
+    if (outage.to - lifted <= observed || !dominates_its_slice(history, all, outage, options)) continue;
     observed = outage.to - lifted;
+    last_back = outage.kind;
+  }
+  if (last_back) {
     result.evidence.push_back(
-        fmt::format("no {} operation succeeded in time until {} after it", to_string(*outage.kind), human(observed)));
+        fmt::format("{} operations failed or were slow until {} after it", to_string(*last_back), human(observed)));
   }
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};
   result.summary = fmt::format(

@@ -67,7 +67,12 @@ TEST(Recovery, AgreesWithItsTwin) {
     for (const Outage& outage :
          find_outages_by_kind(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
       if (outage.end == Outage::End::kStillDown) back = false;
-      if (outage.length() < options.slice) continue;
+      Operations own = chosen(history);
+      std::erase_if(own, [&](const Operation& one) {
+        return one.final || one.function != outage.kind || one.intended > outage.to ||
+               outage.to - one.intended >= options.slice;
+      });
+      if (outage.length() < options.slice && !is_bad(own)) continue;
       if (lifted && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
     }
     if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
