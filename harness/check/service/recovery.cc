@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/windows.h"
 
@@ -54,16 +55,18 @@ bool is_bad(const Slice& slice, double share) {
   return good < share * static_cast<double>(slice.all);
 }
 
-// Whether it lasted for a slice, or most operations of its kind were bad in the slice that ends with it. Otherwise it
-// is a short burst of a frequent kind, which the share of all operations judges.
-bool dominates_its_slice(const History& history, SortedOperations all, const Outage& outage,
-                         const RecoveryOptions& options) {
+// A run of bad operations that is shorter than a slice may be a mere burst of a frequent kind. It counts if its kind
+// misses the share in the four slices that end with it. Operations before `since` are already known to be bad.
+bool delays_recovery(const History& history, SortedOperations all, const Outage& outage, Instant since,
+                     const RecoveryOptions& options) {
   if (outage.length() >= options.slice) return true;
+  const Duration length = 4 * options.slice;
   std::vector<const Operation*> own;
   std::ranges::copy_if(
-      within(all, outage.to - options.slice + Duration(1), options.slice), std::back_inserter(own),
-      [&](const Operation* operation) { return !operation->final && operation->function == outage.kind; });
-  return is_bad(count(history, own, options.slower_than), 0.5);
+      within(all, outage.to - length + Duration(1), length), std::back_inserter(own),
+      [&](const Operation* one) { return !one->final && one->function == outage.kind && one->intended >= since; });
+  const Slice window = count(history, own, options.slower_than);
+  return beyond_chance(window.failed + window.slow, window.all, 1 - options.share);
 }
 
 }  // namespace
@@ -108,6 +111,7 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
   // A rare kind of operation that is down is too small a share to make a slice bad.
   std::vector<const Operation*> all = operations_of(history, options.workload);
   std::ranges::stable_sort(all, {}, &Operation::intended);
+  const Instant slices_good_from = lifted + observed;
   std::optional<Function> last_back;
   for (const Outage& outage : find_outages_by_kind(history, {.slower_than = options.slower_than}, all)) {
     if (!outage.kind) continue;
@@ -116,7 +120,7 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
       result.evidence.push_back(
           fmt::format("the last {} {} operations failed or were slow", outage.failed, to_string(*outage.kind)));
     }
-    if (outage.to - lifted <= observed || !dominates_its_slice(history, all, outage, options)) continue;
+    if (outage.to - lifted <= observed || !delays_recovery(history, all, outage, slices_good_from, options)) continue;
     observed = outage.to - lifted;
     last_back = outage.kind;
   }

@@ -6,6 +6,7 @@
 #include <set>
 #include <vector>
 
+#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/service/recovery.h"
 #include "harness/check/service/served_again.h"
@@ -46,14 +47,12 @@ TEST(Recovery, AgreesWithItsTwin) {
       if (lifted && operation.intended >= *lifted && !operation.final) after.push_back(operation);
     }
     const auto slice_of = [&](const Operation& operation) { return (operation.intended - *lifted) / options.slice; };
-    const auto is_bad = [&](const Operations& operations) {
-      return 2 * std::ranges::count_if(operations,
-                                       [&](const Operation& one) {
-                                         return was_served(history, one) &&
-                                                one.end - one.intended <= options.slower_than;
-                                       }) <
-             std::ssize(operations);
+    const auto count_bad = [&](const Operations& operations) {
+      return static_cast<std::size_t>(std::ranges::count_if(operations, [&](const Operation& one) {
+        return !was_served(history, one) || one.end - one.intended > options.slower_than;
+      }));
     };
+    const auto is_bad = [&](const Operations& operations) { return 2 * count_bad(operations) > operations.size(); };
     std::ranges::sort(after, {}, &Operation::intended);
     bool back = true;
     std::int64_t last_bad = -1;
@@ -67,12 +66,12 @@ TEST(Recovery, AgreesWithItsTwin) {
     for (const Outage& outage :
          find_outages_by_kind(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
       if (outage.end == Outage::End::kStillDown) back = false;
-      Operations own = chosen(history);
+      Operations own = after;
       std::erase_if(own, [&](const Operation& one) {
-        return one.final || one.function != outage.kind || one.intended > outage.to ||
-               outage.to - one.intended >= options.slice;
+        return one.function != outage.kind || slice_of(one) <= last_bad || one.intended > outage.to ||
+               outage.to - one.intended >= 4 * options.slice;
       });
-      if (outage.length() < options.slice && !is_bad(own)) continue;
+      if (outage.length() < options.slice && !beyond_chance(count_bad(own), own.size(), 0.5)) continue;
       if (lifted && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
     }
     if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
