@@ -96,7 +96,7 @@ Names matrices(const NamesRequest&) {
 }
 
 // The names of the run directories that have this file, in order. There may be thousands, and std::filesystem would
-// take twice as long.
+// parse a path for each.
 Names runs_with(const fs::path& root, std::string_view file) {
   Names names;
   const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir(root.c_str()), closedir);
