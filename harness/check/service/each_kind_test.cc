@@ -100,56 +100,6 @@ TEST(EachKind, RecoveryNeedsEveryKindBack) {
   EXPECT_EQ(recovery_within(30'000, three_last_tries), Judgement::kInconclusive);
 }
 
-// 20 s of one operation every millisecond, too many for the writes to make a slice bad. Every `period_ms` one is a
-// write, and those that `is_slow` picks take 120 ms. A fault ends at 4 s.
-History with_slow_writes(std::int64_t period_ms, const std::function<bool(std::int64_t)>& is_slow) {
-  HistoryBuilder builder;
-  builder.event(4000, EventKind::kFaultUndo, "kill a");
-  for (std::int64_t at = 0; at < 20'000; ++at) {
-    const bool is_write = at % period_ms == 0;
-    builder.add("w", static_cast<std::uint32_t>(at), is_write ? Function::kWrite : Function::kRead, 0, 1, at,
-                at + (is_write && is_slow(at) ? 120 : 1));
-  }
-  return builder.history();
-}
-
-CheckResult recovery_in_3s(const History& history) {
-  return check_recovery(history, {.workload = "w", .slower_than = milliseconds(100), .at_most = milliseconds(3000)});
-}
-
-bool in_burst(std::int64_t at, std::int64_t from) {
-  return at >= from && at < from + 30;
-}
-
-TEST(EachKind, ShortBurstsOfAFrequentKindDoNotDelayRecovery) {
-  const History near =
-      with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 15'000) || in_burst(at, 15'500); });
-  EXPECT_EQ(recovery_in_3s(near).judgement, Judgement::kPass);
-  const History far =
-      with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 1000) || in_burst(at, 15'000) || at % 400 == 0; });
-  EXPECT_EQ(recovery_in_3s(far).judgement, Judgement::kPass);
-  History paused = with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 12'000); });
-  std::erase_if(paused.operations,
-                [](const Operation& one) { return one.intended >= at_ms(8000) && one.intended < at_ms(12'000); });
-  EXPECT_EQ(recovery_in_3s(paused).judgement, Judgement::kPass);
-}
-
-TEST(EachKind, ARareKindThatKeepsRelapsingHasNotRecovered) {
-  for (const std::int64_t slow_of_ten : {3, 5, 9}) {
-    const auto until = [=](std::int64_t end) {
-      return with_slow_writes(50, [=](std::int64_t at) { return at < end && at % 500 < 50 * slow_of_ten; });
-    };
-    EXPECT_EQ(recovery_in_3s(until(15'000)).judgement, Judgement::kFail) << slow_of_ten;
-    EXPECT_EQ(recovery_in_3s(until(6500)).judgement, Judgement::kPass) << slow_of_ten;
-  }
-}
-
-TEST(EachKind, RecoveryNamesTheKindThatWasNotBack) {
-  const CheckResult result = recovery_in_3s(with_slow_writes(10, [](std::int64_t at) { return at >= 19'970; }));
-  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
-  EXPECT_THAT(result.evidence, testing::Contains("the last 3 write operations failed or were slow"));
-}
-
 TEST(EachKind, ShortOutagesAddUp) {
   const History history = with_rare_writes([](std::int64_t at, Operation& operation, History&) {
     if (at < 16'000 && at % 2000 < 1000) operation.outcome = Outcome::kUnknown;

@@ -32,7 +32,7 @@ std::vector<Attempt> attempts_of(const History& history, const OutageOptions& op
   attempts.reserve(operations.size());
   for (const Operation* operation : operations) {
     while (stands != still.end() && stands->to <= operation->intended) ++stands;
-    const bool has_failed = failed(history, *operation, options);
+    const bool has_failed = !served(history, *operation);
     attempts.push_back(
         {operation, has_failed, !has_failed && stands != still.end() && operation->intended >= stands->from});
   }
@@ -148,6 +148,35 @@ class OutageFinder {
   Instant last_answer_;
 };
 
+// The outages of a single kind of operation, kind by kind: commits that stall while reads are answered. Such an outage
+// runs from the first to the last of consecutive operations of that kind that failed or were held up. It needs three of
+// them while the other kinds were served, because a rare kind may not have been tried between two outages of the whole
+// service.
+std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
+                                         const std::vector<const Operation*>& operations) {
+  const auto kinds = by_kind(operations);
+  if (kinds.size() < 2) return {};
+  // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
+  OutageOptions narrow = options;
+  narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
+  const std::vector<Outage> of_all = find_outages(history, narrow, operations);
+  std::vector<Outage> found;
+  for (const auto& of_kind : kinds) {
+    std::vector<const Operation*> others = operations;
+    std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
+    add_outages_of_kind(attempts_of(history, options, of_kind.second), options.sustained_for,
+                        find_outages(history, narrow, others), of_all, found);
+  }
+  Instant load_end;
+  for (const Operation* operation : operations) {
+    if (!operation->final) load_end = std::max(load_end, operation->intended);
+  }
+  for (Outage& outage : found) {
+    if (load_end - outage.to < options.sustained_for) outage.end = std::max(outage.end, Outage::End::kUnconfirmed);
+  }
+  return found;
+}
+
 std::vector<const Operation*> judged(const History& history, const OutageOptions& options) {
   std::vector<const Operation*> operations = operations_of(history, options.workload);
   std::erase_if(operations, [&](const Operation* operation) { return !is(*operation, options.which); });
@@ -185,11 +214,6 @@ void add_evidence(const History& history, const std::vector<Outage>& outages, Ch
 
 }  // namespace
 
-bool failed(const History& history, const Operation& operation, const OutageOptions& options) {
-  if (!served(history, operation)) return true;
-  return options.slower_than && latency(operation) > *options.slower_than;
-}
-
 std::vector<Outage> find_outages(const History& history, const OutageOptions& options) {
   return find_outages(history, options, judged(history, options));
 }
@@ -197,31 +221,6 @@ std::vector<Outage> find_outages(const History& history, const OutageOptions& op
 std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
                                  std::vector<const Operation*> operations) {
   return OutageFinder(history, options).find(std::move(operations));
-}
-
-std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
-                                         const std::vector<const Operation*>& operations) {
-  const auto kinds = by_kind(operations);
-  if (kinds.size() < 2) return {};
-  // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
-  OutageOptions narrow = options;
-  narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
-  const std::vector<Outage> of_all = find_outages(history, narrow, operations);
-  std::vector<Outage> found;
-  for (const auto& of_kind : kinds) {
-    std::vector<const Operation*> others = operations;
-    std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
-    add_outages_of_kind(attempts_of(history, options, of_kind.second), options.sustained_for,
-                        find_outages(history, narrow, others), of_all, found);
-  }
-  Instant load_end;
-  for (const Operation* operation : operations) {
-    if (!operation->final) load_end = std::max(load_end, operation->intended);
-  }
-  for (Outage& outage : found) {
-    if (load_end - outage.to < options.sustained_for) outage.end = std::max(outage.end, Outage::End::kUnconfirmed);
-  }
-  return found;
 }
 
 std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,

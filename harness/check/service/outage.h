@@ -25,7 +25,6 @@ struct OutageOptions {
   // A run of successes is sustained when it has so many operations and lasts so long without a failure between.
   std::uint64_t sustained_operations = 5;
   Duration sustained_for = kSustainedFor;
-  std::optional<Duration> slower_than = {};  // a success that took longer counts as a failure
   // A standstill of more than this is an outage. None: half a second, or at_most where that is less, but a tenth at
   // least.
   std::optional<Duration> still_for = {};
@@ -52,22 +51,12 @@ struct Outage {
   [[nodiscard]] Duration length() const { return to - from; }
 };
 
-// Whether an operation counts as one that failed.
-[[nodiscard]] bool failed(const History& history, const Operation& operation, const OutageOptions& options);
-
 // In order of time; they don't overlap. Of the operations that the options name, or of those that are given.
 [[nodiscard]] std::vector<Outage> find_outages(const History& history, const OutageOptions& options);
 [[nodiscard]] std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
                                                std::vector<const Operation*> operations);
 
-// The outages of a single kind of operation, kind by kind: commits that stall while reads are answered. Such an outage
-// runs from the first to the last of consecutive operations of that kind that failed or were held up. It needs three of
-// them while the other kinds were served, because a rare kind may not have been tried between two outages of the whole
-// service.
-[[nodiscard]] std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
-                                                       const std::vector<const Operation*>& operations);
-
-// The outages of find_outages() and find_outages_by_kind(), joined and in order of time.
+// The outages of find_outages() and those of a single kind of operation, joined and in order of time.
 [[nodiscard]] std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
                                                 const std::vector<const Operation*>& operations);
 

@@ -212,13 +212,12 @@ TEST(Outage, NotBackAtTheEndIsNoPass) {
   EXPECT_EQ(late.judgement, Judgement::kFail);
 }
 
-TEST(Outage, AConflictIsAnAnswerAndASlowAnswerMayBeNone) {
+TEST(Outage, AConflictAndASlowAnswerAreAnswers) {
   HistoryBuilder builder = steady(0, 0);
   const std::uint16_t conflict = builder.history().intern(kConflict);
   builder.add("w", 90'000, Function::kCas, 0, 1, 5001, 5003, Outcome::kFail).error = conflict;
   builder.add("w", 90'001, Function::kRead, 0, 1, 7001, 8500);
   EXPECT_TRUE(find_outages(builder.history(), {.workload = "w"}).empty());
-  EXPECT_EQ(find_outages(builder.history(), {.workload = "w", .slower_than = milliseconds(1000)}).size(), 1);
 }
 
 TEST(Outage, TooLittleIsInconclusive) {

@@ -3,13 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
-#include <optional>
 #include <span>
 #include <vector>
 
-#include "harness/check/service/beyond_chance.h"
-#include "harness/check/service/outage.h"
+#include "harness/check/service/recovery_of_kind.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -55,20 +52,6 @@ bool is_bad(const Slice& slice, double share) {
   return good < share * static_cast<double>(slice.all);
 }
 
-// A run of bad operations that is shorter than a slice may be a mere burst of a frequent kind. It counts if its kind
-// misses the share in the four slices that end with it. Operations before `since` are already known to be bad.
-bool delays_recovery(const History& history, SortedOperations all, const Outage& outage, Instant since,
-                     const RecoveryOptions& options) {
-  if (outage.length() >= options.slice) return true;
-  const Duration length = 4 * options.slice;
-  std::vector<const Operation*> own;
-  std::ranges::copy_if(
-      within(all, outage.to - length + Duration(1), length), std::back_inserter(own),
-      [&](const Operation* one) { return !one->final && one->function == outage.kind && one->intended >= since; });
-  const Slice window = count(history, own, options.slower_than);
-  return beyond_chance(window.failed + window.slow, window.all, 1 - options.share);
-}
-
 }  // namespace
 
 CheckResult check_recovery(const History& history, const RecoveryOptions& options) {
@@ -81,9 +64,10 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     return result;
   }
   const Instant lifted = undone->at;
-  std::vector<const Operation*> after = operations_of(history, options.workload);
-  std::erase_if(after, [&](const Operation* operation) { return operation->intended < lifted || operation->final; });
-  std::ranges::sort(after, {}, &Operation::intended);
+  std::vector<const Operation*> all = operations_of(history, options.workload);
+  std::erase_if(all, [](const Operation* operation) { return operation->final; });
+  std::ranges::stable_sort(all, {}, &Operation::intended);
+  const SortedOperations after(std::ranges::lower_bound(all, lifted, {}, &Operation::intended), all.end());
   result.operations = after.size();
   if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
     result.summary = fmt::format("{} operations after the fault are too few to judge", result.operations);
@@ -108,25 +92,19 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
                                           human(from), slice.failed, slice.all, slice.slow, human(slice.longest)));
   }
-  // A rare kind of operation that is down is too small a share to make a slice bad.
-  std::vector<const Operation*> all = operations_of(history, options.workload);
-  std::ranges::stable_sort(all, {}, &Operation::intended);
-  const Instant slices_good_from = lifted + observed;
-  std::optional<Function> last_back;
-  for (const Outage& outage : find_outages_by_kind(history, {.slower_than = options.slower_than}, all)) {
-    if (!outage.kind) continue;
-    if (outage.end == Outage::End::kStillDown) {
-      back = false;
+  const auto kinds = by_kind(all);
+  for (const auto& [kind, own] : kinds) {
+    if (kinds.size() == 1) break;  // the slices have judged it
+    const auto [bad_until, is_back] = recovery_of_kind(history, own, options);
+    if (bad_until && *bad_until - lifted > observed) {
+      observed = *bad_until - lifted;
       result.evidence.push_back(
-          fmt::format("the last {} {} operations failed or were slow", outage.failed, to_string(*outage.kind)));
+          fmt::format("{} operations failed or were slow until {} after it", to_string(kind), human(observed)));
     }
-    if (outage.to - lifted <= observed || !delays_recovery(history, all, outage, slices_good_from, options)) continue;
-    observed = outage.to - lifted;
-    last_back = outage.kind;
-  }
-  if (last_back) {
+    if (is_back) continue;
+    back = false;
     result.evidence.push_back(
-        fmt::format("{} operations failed or were slow until {} after it", to_string(*last_back), human(observed)));
+        fmt::format("{} operations still failed or were slow when the load ended", to_string(kind)));
   }
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};
   result.summary = fmt::format(

@@ -24,6 +24,8 @@ struct RecoveryOptions {
 //
 // A slice is sparse if a window of the same length that starts or ends with its operations holds a quarter more. It is
 // then bad only if that window is bad too. A run never passes if its last slice (or, if sparse, that window) is bad.
+//
+// Each kind of operation must recover as well: see recovery_of_kind.h.
 [[nodiscard]] CheckResult check_recovery(const History& history, const RecoveryOptions& options);
 
 }  // namespace chamber

@@ -6,7 +6,6 @@
 #include <set>
 #include <vector>
 
-#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/service/recovery.h"
 #include "harness/check/service/served_again.h"
@@ -53,7 +52,7 @@ TEST(Recovery, AgreesWithItsTwin) {
       }));
     };
     const auto is_bad = [&](const Operations& operations) { return 2 * count_bad(operations) > operations.size(); };
-    std::ranges::sort(after, {}, &Operation::intended);
+    std::ranges::stable_sort(after, {}, &Operation::intended);
     bool back = true;
     std::int64_t last_bad = -1;
     for (const Operation& one : after) {
@@ -63,16 +62,28 @@ TEST(Recovery, AgreesWithItsTwin) {
       if (!back && is_bad(own)) last_bad = slice_of(one);
     }
     Judgement expected = pass_if((last_bad + 1) * options.slice <= options.at_most);
-    for (const Outage& outage :
-         find_outages_by_kind(history, {.slower_than = options.slower_than}, operations_of(history, "w"))) {
-      if (outage.end == Outage::End::kStillDown) back = false;
-      Operations own = after;
-      std::erase_if(own, [&](const Operation& one) {
-        return one.function != outage.kind || slice_of(one) <= last_bad || one.intended > outage.to ||
-               outage.to - one.intended >= 4 * options.slice;
-      });
-      if (outage.length() < options.slice && !beyond_chance(count_bad(own), own.size(), 0.5)) continue;
-      if (lifted && outage.to - *lifted > options.at_most) expected = Judgement::kFail;
+    // These histories are too short for a kind to miss the share beyond chance, so only its runs count.
+    Operations load = chosen(history);
+    std::erase_if(load, [](const Operation& one) { return one.final; });
+    std::ranges::stable_sort(load, {}, &Operation::intended);
+    for (const Function kind : {Function::kRead, Function::kWrite}) {
+      Operations own = load;
+      if (std::erase_if(own, [&](const Operation& one) { return one.function != kind; }) == 0) continue;
+      auto since_outage = own.begin();
+      std::ptrdiff_t window = 0;
+      for (auto first = own.begin(); first != own.end(); ++first) {
+        for (auto last = first; last != own.end(); ++last) {
+          const Operations run(first, last + 1);
+          if (last->intended - first->intended < 4 * options.slice) window = std::max(window, std::ssize(run));
+          if (run.size() < 3 || count_bad(run) < run.size()) continue;
+          if (last + 1 == own.end()) back = false;
+          if (last->intended - first->intended < options.slice) continue;
+          since_outage = std::max(since_outage, last + 1);
+          if (lifted && last->intended - *lifted > options.at_most) expected = Judgement::kFail;
+        }
+      }
+      const auto late = static_cast<std::ptrdiff_t>(count_bad({std::max(since_outage, own.end() - window), own.end()}));
+      if (late > 1 && 2 * late > window) back = false;
     }
     if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
     if (after.empty() || after.size() < options.least_operations) expected = Judgement::kInconclusive;

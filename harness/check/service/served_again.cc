@@ -66,8 +66,7 @@ bool is_of(const Quiet& quiet, const Outage& outage, const History& history, con
   if (outage.from < quiet.from) return true;
   if (outage.held_up > 0 && (!quiet.ends_in_fault || outage.from < quiet.to - options.met)) return true;
   return std::ranges::any_of(operations, [&](const Operation* operation) {
-    return operation->intended >= outage.from && seen_in(quiet, *operation, options) &&
-           failed(history, *operation, options.outage);
+    return operation->intended >= outage.from && seen_in(quiet, *operation, options) && !served(history, *operation);
   });
 }
 
@@ -81,14 +80,14 @@ struct Streak {
   const Operation* late = nullptr;  // the last of it that such a period shows
 };
 
-std::vector<Streak> streaks_of(const History& history, const ServedAgainOptions& options, Operations operations) {
+std::vector<Streak> streaks_of(const History& history, Operations operations) {
   std::erase_if(operations, [](const Operation* operation) { return operation->final; });
   std::ranges::stable_sort(operations, {}, &Operation::intended);
   std::vector<Streak> over;
   std::map<std::pair<std::uint64_t, bool>, Streak> open;
   for (const Operation* operation : operations) {
     const auto side = std::pair(operation->key, is(*operation, Which::kReads));
-    if (failed(history, *operation, options.outage)) {
+    if (!served(history, *operation)) {
       Streak& streak = open.try_emplace(side, Streak{.key = side.first, .reads = side.second}).first->second;
       streak.failures.push_back(operation);
     } else if (auto ended = open.extract(side)) {
@@ -121,7 +120,7 @@ std::size_t keys_in(const Quiet& quiet, const Operations& operations) {
 // Takes what belongs to single keys out of the operations, and returns it.
 std::vector<Streak> take_single_keys(const History& history, const ServedAgainOptions& options,
                                      const std::vector<Quiet>& periods, Operations& operations) {
-  std::vector<Streak> streaks = streaks_of(history, options, operations);
+  std::vector<Streak> streaks = streaks_of(history, operations);
   std::set<const Operation*> taken;
   for (const Quiet& quiet : periods) {
     std::set<std::uint64_t> late;

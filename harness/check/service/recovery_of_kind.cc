@@ -1,0 +1,65 @@
+#include "harness/check/service/recovery_of_kind.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+#include "harness/check/service/beyond_chance.h"
+#include "harness/check/windows.h"
+
+namespace chamber {
+namespace {
+
+constexpr std::size_t kLeastRun = 3;
+constexpr int kSlicesPerWindow = 4;
+
+std::size_t most_within(std::span<const Operation* const> operations, Duration length) {
+  std::size_t most = 0;
+  for (std::size_t first = 0, last = 0; last < operations.size(); ++last) {
+    while (operations[last]->intended - operations[first]->intended >= length) ++first;
+    most = std::max(most, last - first + 1);
+  }
+  return most;
+}
+
+// `bad` are positions among `all` operations, and each window starts with the first of them. A window that the end of
+// the load cuts short still counts as `least` operations.
+bool starts_bad_window(std::span<const std::size_t> bad, std::size_t all, std::size_t least, double share) {
+  const std::size_t left = std::max(least, all - bad.front());
+  for (std::size_t length = least; length < 2 * left; length *= 2) {
+    const auto count = static_cast<std::size_t>(std::ranges::lower_bound(bad, bad.front() + length) - bad.begin());
+    if (beyond_chance(count, std::min(length, left), 1 - share)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operation* const> operations,
+                                const RecoveryOptions& options) {
+  std::vector<std::size_t> bad;
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    if (!served(history, *operations[i]) || latency(*operations[i]) > options.slower_than) bad.push_back(i);
+  }
+  const std::size_t least = most_within(operations, kSlicesPerWindow * options.slice);
+  RecoveryOfKind result;
+  std::size_t last_window = operations.size() - least;
+  std::size_t run_end = 0;
+  for (std::size_t i = bad.size(); i-- > 0;) {
+    if (i + 1 == bad.size() || bad[i + 1] != bad[i] + 1) run_end = bad[i];
+    const Instant until = operations[run_end]->intended;
+    const bool is_long_run = run_end - bad[i] + 1 >= kLeastRun && until - operations[bad[i]]->intended >= options.slice;
+    if (!is_long_run && !starts_bad_window(std::span(bad).subspan(i), operations.size(), least, options.share))
+      continue;
+    result.bad_until = until;
+    last_window = std::max(last_window, run_end + 1);
+    break;
+  }
+  const bool ends_in_run = bad.size() >= kLeastRun && bad[bad.size() - kLeastRun] == operations.size() - kLeastRun;
+  const auto late = static_cast<std::size_t>(bad.end() - std::ranges::lower_bound(bad, last_window));
+  const bool meets_share = static_cast<double>(least - late) >= options.share * static_cast<double>(least);
+  result.is_back = !ends_in_run && (late <= 1 || meets_share);
+  return result;
+}
+
+}  // namespace chamber
