@@ -5,10 +5,10 @@
 #include <stdexcept>
 #include <utility>
 
+#include "harness/check/recovery/service_restored.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
 #include "harness/check/service/driver_conduct.h"
-#include "harness/check/service/service_restored.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/invariants.h"
 

@@ -3,15 +3,15 @@
 #include <array>
 #include <utility>
 
+#include "harness/check/recovery/recovery.h"
+#include "harness/check/recovery/served_again.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/capacity.h"
 #include "harness/check/service/disk_use.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"
 #include "harness/check/service/outage.h"
-#include "harness/check/service/recovery.h"
 #include "harness/check/service/refused.h"
-#include "harness/check/service/served_again.h"
 #include "harness/check/service/throughput.h"
 #include "harness/load/schedule.h"
 #include "scenarios/language/load_steps.h"

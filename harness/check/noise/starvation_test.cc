@@ -6,11 +6,11 @@
 #include "harness/check/linearizability/linearizable.h"
 #include "harness/check/noise/busy_servers.h"
 #include "harness/check/noise/shared_processors.h"
+#include "harness/check/recovery/service_restored.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"
 #include "harness/check/service/outage.h"
-#include "harness/check/service/service_restored.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {

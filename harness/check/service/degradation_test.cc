@@ -3,12 +3,12 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/noise/starvation.h"
+#include "harness/check/recovery/recovery.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/capacity.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"
-#include "harness/check/service/recovery.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {

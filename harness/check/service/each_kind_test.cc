@@ -3,11 +3,11 @@
 
 #include <functional>
 
+#include "harness/check/recovery/recovery.h"
+#include "harness/check/recovery/service_restored.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/latency.h"
 #include "harness/check/service/outage.h"
-#include "harness/check/service/recovery.h"
-#include "harness/check/service/service_restored.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {

@@ -1,4 +1,4 @@
-#include "harness/check/service/service_restored.h"
+#include "harness/check/recovery/service_restored.h"
 
 #include <fmt/format.h>
 

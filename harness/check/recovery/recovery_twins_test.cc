@@ -6,9 +6,9 @@
 #include <set>
 #include <vector>
 
+#include "harness/check/recovery/recovery.h"
+#include "harness/check/recovery/served_again.h"
 #include "harness/check/service/outage.h"
-#include "harness/check/service/recovery.h"
-#include "harness/check/service/served_again.h"
 #include "harness/check/testing/test_service_twins.h"
 
 namespace chamber::service_twins {

@@ -1,4 +1,4 @@
-#include "harness/check/service/recovery.h"
+#include "harness/check/recovery/recovery.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "harness/check/service/recovery_of_kind.h"
+#include "harness/check/recovery/recovery_of_kind.h"
 #include "harness/check/windows.h"
 
 namespace chamber {

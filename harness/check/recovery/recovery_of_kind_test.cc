@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "harness/check/service/recovery.h"
+#include "harness/check/recovery/recovery.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {

@@ -1,4 +1,4 @@
-#include "harness/check/service/recovery_of_kind.h"
+#include "harness/check/recovery/recovery_of_kind.h"
 
 #include <algorithm>
 #include <cstddef>

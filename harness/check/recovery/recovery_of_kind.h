@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-#include "harness/check/service/recovery.h"
+#include "harness/check/recovery/recovery.h"
 #include "harness/history/history.h"
 
 namespace chamber {

@@ -1,4 +1,4 @@
-#include "harness/check/service/served_again.h"
+#include "harness/check/recovery/served_again.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
