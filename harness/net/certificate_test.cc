@@ -4,6 +4,7 @@
 #include <openssl/pem.h>
 
 #include <chrono>
+#include <ctime>
 #include <memory>
 #include <set>
 
@@ -55,7 +56,8 @@ TEST(CertificateAuthority, CanIssueWhatHasExpiredAlready) {
 
 TEST(CertificateAuthority, SaysWhatItMade) {
   const auto authority = CertificateAuthority::create({.common_name = "cell 7"}).value();
-  const auto before = system_clock::now();
+  // OpenSSL uses time(), which can be a timer tick behind system_clock::now().
+  const auto before = system_clock::from_time_t(std::time(nullptr));
   const auto pair = authority
                         .issue({.common_name = "postgres-1",
                                 .dns_names = {"postgres-1", "db.example"},
@@ -69,7 +71,7 @@ TEST(CertificateAuthority, SaysWhatItMade) {
   EXPECT_EQ(facts.ip_addresses, (std::vector<std::string>{"10.1.2.3", "fd00::9"}));
   EXPECT_FALSE(facts.authority);
   EXPECT_LE(facts.not_before, before);
-  EXPECT_GE(facts.not_after, before + hours(24) - std::chrono::seconds(1));
+  EXPECT_GE(facts.not_after, before + hours(24));
   EXPECT_LE(facts.not_after, system_clock::now() + hours(24));
   EXPECT_TRUE(read_certificate(authority.certificate_pem()).value().authority);
 }
