@@ -1,9 +1,11 @@
 #include "harness/check/recovery/recovery.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "harness/check/recovery/recovery_of_kind.h"
@@ -92,10 +94,12 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
                                           human(from), slice.failed, slice.all, slice.slow, human(slice.longest)));
   }
-  const auto kinds = by_kind(all);
+  auto kinds = by_kind(all);
+  if (kinds.size() == 1) kinds.clear();  // the slices have judged it
+  std::vector<std::string_view> missing_share;
   for (const auto& [kind, own] : kinds) {
-    if (kinds.size() == 1) break;  // the slices have judged it
-    const auto [bad_until, is_back] = recovery_of_kind(history, own, options);
+    const auto [bad_until, is_back, meets_share_after_limit] = recovery_of_kind(history, own, lifted, options);
+    if (!meets_share_after_limit) missing_share.push_back(to_string(kind));
     if (bad_until && *bad_until - lifted > observed) {
       observed = *bad_until - lifted;
       result.evidence.push_back(
@@ -114,6 +118,10 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
   if (!back) result.summary = "not recovered when the load ended; " + result.summary;
   if (observed > options.at_most) {
     result.judgement = Judgement::kFail;
+  } else if (!missing_share.empty()) {
+    result.judgement = Judgement::kInconclusive;
+    result.summary += fmt::format("; {} operations missed the share after the limit, but chance could explain that",
+                                  fmt::join(missing_share, " and "));
   } else {
     result.judgement = back ? Judgement::kPass : Judgement::kInconclusive;
   }

@@ -33,9 +33,26 @@ bool starts_bad_window(std::span<const std::size_t> bad, std::size_t all, std::s
   return false;
 }
 
+// The operations from some instant to the end of the load.
+struct Tail {
+  std::size_t all = 0;
+  std::size_t bad = 0;
+
+  [[nodiscard]] bool meets(double share) const {
+    return bad <= 1 || static_cast<double>(all - bad) >= share * static_cast<double>(all);
+  }
+};
+
+Tail tail_from(Instant from, std::span<const Operation* const> operations, std::span<const std::size_t> bad) {
+  const auto first = static_cast<std::size_t>(std::ranges::lower_bound(operations, from, {}, &Operation::intended) -
+                                              operations.begin());
+  return {.all = operations.size() - first,
+          .bad = static_cast<std::size_t>(bad.end() - std::ranges::lower_bound(bad, first))};
+}
+
 }  // namespace
 
-RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operation* const> operations,
+RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operation* const> operations, Instant lifted,
                                 const RecoveryOptions& options) {
   std::vector<std::size_t> bad;
   for (std::size_t i = 0; i < operations.size(); ++i) {
@@ -43,7 +60,6 @@ RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operatio
   }
   const std::size_t least = most_within(operations, kSlicesPerWindow * options.slice);
   RecoveryOfKind result;
-  std::size_t last_window = operations.size() - least;
   std::size_t run_end = 0;
   for (std::size_t i = bad.size(); i-- > 0;) {
     if (i + 1 == bad.size() || bad[i + 1] != bad[i] + 1) run_end = bad[i];
@@ -52,13 +68,15 @@ RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operatio
     if (!is_long_run && !starts_bad_window(std::span(bad).subspan(i), operations.size(), least, options.share))
       continue;
     result.bad_until = until;
-    last_window = std::max(last_window, run_end + 1);
     break;
   }
+  const Tail since_lifted = tail_from(lifted, operations, bad);
+  const Instant last_slices = operations.back()->intended - kSlicesPerWindow * options.slice + Duration(1);
   const bool ends_in_run = bad.size() >= kLeastRun && bad[bad.size() - kLeastRun] == operations.size() - kLeastRun;
-  const auto late = static_cast<std::size_t>(bad.end() - std::ranges::lower_bound(bad, last_window));
-  const bool meets_share = static_cast<double>(least - late) >= options.share * static_cast<double>(least);
-  result.is_back = !ends_in_run && (late <= 1 || meets_share);
+  const bool is_never_good = since_lifted.all > 0 && since_lifted.bad == since_lifted.all;
+  result.is_back =
+      !ends_in_run && !is_never_good && tail_from(std::max(lifted, last_slices), operations, bad).meets(options.share);
+  result.meets_share_after_limit = tail_from(lifted + options.at_most, operations, bad).meets(options.share);
   return result;
 }
 

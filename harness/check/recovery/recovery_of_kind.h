@@ -12,6 +12,7 @@ namespace chamber {
 struct RecoveryOfKind {
   std::optional<Instant> bad_until = {};  // none: the kind was never shown to be down
   bool is_back = true;
+  bool meets_share_after_limit = true;
 };
 
 // An operation is bad if it failed or was slow. The kind is down at a bad operation if
@@ -21,11 +22,12 @@ struct RecoveryOfKind {
 // `bad_until` is the end of the run that holds the last such operation. Only later operations count as evidence for an
 // operation, so a stray failure does not extend an earlier outage, and one more failure never shortens a recovery.
 //
-// The kind is not back if its last three operations are bad, or if two or more bad ones after `bad_until` make its last
-// window miss the share.
+// A rare kind can miss the share without being shown to be down, so a pass needs more. The kind is not back if its last
+// three operations are bad, or all since `lifted`, or if it misses the share in its last four slices. It must also meet
+// the share from `at_most` after `lifted` on. One bad operation alone never misses a share.
 //
 // `operations` are those of the kind without the final reads, sorted by intended start.
 [[nodiscard]] RecoveryOfKind recovery_of_kind(const History& history, std::span<const Operation* const> operations,
-                                              const RecoveryOptions& options);
+                                              Instant lifted, const RecoveryOptions& options);
 
 }  // namespace chamber

@@ -93,8 +93,46 @@ TEST(RecoveryOfKind, AKindNeedNotFailThreeTimesInARow) {
 TEST(RecoveryOfKind, AKindThatStillMissesTheShareAtTheEndDoesNotPass) {
   const History history = with_slow_writes(200, [](std::int64_t at) { return at % 2000 < 600; });
   EXPECT_EQ(recovery_in(history, 13'000).judgement, Judgement::kInconclusive);
-  const History stray = with_slow_writes(50, [](std::int64_t at) { return at <= 18'200 || at == 19'950; });
+  const History stray = with_slow_writes(50, [](std::int64_t at) { return at <= 17'900 || at == 19'950; });
   EXPECT_EQ(recovery_in(stray, 15'000).judgement, Judgement::kPass);
+}
+
+TEST(RecoveryOfKind, AKindThatMissesTheShareAfterTheLimitDoesNotPass) {
+  const CheckResult for_ever = recovery_in(with_slow_writes(500, [](std::int64_t at) { return at % 2500 == 0; }), 8000);
+  EXPECT_EQ(for_ever.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(for_ever.summary, testing::HasSubstr("write operations missed the share after the limit"));
+  const auto until = [](std::int64_t end) {
+    return with_slow_writes(100, [=](std::int64_t at) { return at < end && at % 500 == 0; });
+  };
+  EXPECT_EQ(recovery_in(until(16'000), 8000).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(recovery_in(until(12'000), 8000).judgement, Judgement::kPass);
+}
+
+TEST(RecoveryOfKind, OneSuccessAtTheEndIsNoRecovery) {
+  for (const std::int64_t success : {19'000, 19'500}) {
+    const History history = with_slow_writes(500, [=](std::int64_t at) { return at != success; });
+    EXPECT_EQ(recovery_in(history, 30'000).judgement, Judgement::kInconclusive) << success;
+  }
+}
+
+TEST(RecoveryOfKind, AKindThatWasNeverServedAfterTheFaultDoesNotPass) {
+  const History history = with_slow_writes(10'000, [](std::int64_t at) { return at > 0; });
+  EXPECT_EQ(recovery_in(history).judgement, Judgement::kInconclusive);
+}
+
+TEST(RecoveryOfKind, MoreFailuresNeverLeadToAPass) {
+  for (const std::uint64_t seed : test_seeds()) {
+    SCOPED_TRACE(testing::Message() << "seed " << seed);
+    Random random(seed);
+    History history = with_slow_writes(500, [](std::int64_t) { return false; });
+    bool passed = true;
+    for (int round = 0; round < 60; ++round) {
+      history.operations[500 * random.below(40)].outcome = Outcome::kUnknown;
+      const bool passes = recovery_in(history, 30'000).judgement == Judgement::kPass;
+      ASSERT_TRUE(passed || !passes) << "round " << round;
+      passed = passes;
+    }
+  }
 }
 
 TEST(RecoveryOfKind, ScatteredFailuresOfAnotherKindExcuseNothing) {

@@ -69,21 +69,23 @@ TEST(Recovery, AgreesWithItsTwin) {
     for (const Function kind : {Function::kRead, Function::kWrite}) {
       Operations own = load;
       if (std::erase_if(own, [&](const Operation& one) { return one.function != kind; }) == 0) continue;
-      auto since_outage = own.begin();
-      std::ptrdiff_t window = 0;
       for (auto first = own.begin(); first != own.end(); ++first) {
         for (auto last = first; last != own.end(); ++last) {
           const Operations run(first, last + 1);
-          if (last->intended - first->intended < 4 * options.slice) window = std::max(window, std::ssize(run));
           if (run.size() < 3 || count_bad(run) < run.size()) continue;
           if (last + 1 == own.end()) back = false;
           if (last->intended - first->intended < options.slice) continue;
-          since_outage = std::max(since_outage, last + 1);
           if (lifted && last->intended - *lifted > options.at_most) expected = Judgement::kFail;
         }
       }
-      const auto late = static_cast<std::ptrdiff_t>(count_bad({std::max(since_outage, own.end() - window), own.end()}));
-      if (late > 1 && 2 * late > window) back = false;
+      if (!lifted || own.empty()) continue;
+      std::erase_if(own, [&](const Operation& one) { return one.intended < *lifted; });
+      if (!own.empty() && count_bad(own) == own.size()) back = false;
+      Operations last = own;
+      std::erase_if(last,
+                    [&](const Operation& one) { return own.back().intended - one.intended >= 4 * options.slice; });
+      std::erase_if(own, [&](const Operation& one) { return one.intended - *lifted < options.at_most; });
+      if ((count_bad(last) > 1 && is_bad(last)) || (count_bad(own) > 1 && is_bad(own))) back = false;
     }
     if (expected == Judgement::kPass && !back) expected = Judgement::kInconclusive;
     if (after.empty() || after.size() < options.least_operations) expected = Judgement::kInconclusive;
