@@ -1,25 +1,25 @@
 #include "harness/net/auth/sigv4.h"
 
 #include <fmt/chrono.h>
-#include <openssl/evp.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <map>
 #include <utility>
 #include <vector>
 
+#include "harness/net/auth/sha256.h"
+
 namespace chamber {
 namespace {
 
 constexpr std::string_view kAlgorithm = "AWS4-HMAC-SHA256";
-using Digest = std::array<unsigned char, 32>;
 
-std::string hex(const Digest& digest) {
+std::string hex(std::string_view digest) {
   constexpr std::string_view kDigits = "0123456789abcdef";
   std::string text;
-  for (const unsigned char byte : digest) {
+  for (const char c : digest) {
+    const auto byte = static_cast<unsigned char>(c);
     text += kDigits[byte >> 4];
     text += kDigits[byte & 15];
   }
@@ -27,20 +27,7 @@ std::string hex(const Digest& digest) {
 }
 
 std::string sha256_hex(std::string_view text) {
-  Digest digest = {};
-  EVP_Q_digest(nullptr, "SHA256", nullptr, text.data(), text.size(), digest.data(), nullptr);
-  return hex(digest);
-}
-
-std::string_view view(const Digest& digest) {
-  return {reinterpret_cast<const char*>(digest.data()), digest.size()};
-}
-
-Digest hmac(std::string_view key, std::string_view text) {
-  Digest digest = {};
-  EVP_Q_mac(nullptr, "HMAC", nullptr, "SHA256", nullptr, key.data(), key.size(),
-            reinterpret_cast<const unsigned char*>(text.data()), text.size(), digest.data(), digest.size(), nullptr);
-  return digest;
+  return hex(sha256_digest(text));
 }
 
 int hex_value(char c) {
@@ -186,14 +173,14 @@ Result<void> sign_v4(http::Request& request, const SigningCredentials& credentia
   const std::string credential_scope = date + "/" + scope.region + "/" + scope.service + "/aws4_request";
   const std::string to_sign = std::string(kAlgorithm) + "\n" + time + "\n" + credential_scope + "\n" +
                               sha256_hex(sigv4::canonical_request(request, scope));
-  const Digest day_key = hmac("AWS4" + credentials.secret_key, date);
-  const Digest region_key = hmac(view(day_key), scope.region);
-  const Digest service_key = hmac(view(region_key), scope.service);
-  const Digest key = hmac(view(service_key), "aws4_request");
-  request.headers.add(
-      "Authorization",
-      fmt::format("{} Credential={}/{}, SignedHeaders={}, Signature={}", kAlgorithm, credentials.access_key,
-                  credential_scope, signed_headers(canonical_headers(request.headers)), hex(hmac(view(key), to_sign))));
+  const std::string day_key = hmac_sha256("AWS4" + credentials.secret_key, date);
+  const std::string region_key = hmac_sha256(day_key, scope.region);
+  const std::string service_key = hmac_sha256(region_key, scope.service);
+  const std::string key = hmac_sha256(service_key, "aws4_request");
+  request.headers.add("Authorization",
+                      fmt::format("{} Credential={}/{}, SignedHeaders={}, Signature={}", kAlgorithm,
+                                  credentials.access_key, credential_scope,
+                                  signed_headers(canonical_headers(request.headers)), hex(hmac_sha256(key, to_sign))));
   return {};
 }
 
