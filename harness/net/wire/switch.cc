@@ -3,12 +3,14 @@
 #include <pthread.h>
 #include <sched.h>
 #include <sys/eventfd.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <filesystem>
 #include <functional>
 #include <future>
 #include <mutex>
@@ -19,6 +21,9 @@
 
 namespace chamber {
 namespace {
+
+// How much better the wire's nice value is than that of the other threads.
+constexpr int kNiceLead = 15;
 
 // sched_setattr(2), which Debian 12's C library does not declare.
 struct SchedulingAttributes {
@@ -40,7 +45,7 @@ void run_soon_after_waking() {
   if (sched_getscheduler(0) != SCHED_OTHER) return;
   SchedulingAttributes attributes;
   attributes.runtime_ns = 100'000;
-  attributes.nice = -15;
+  attributes.nice = -kNiceLead;
   if (syscall(SYS_sched_setattr, 0, &attributes, 0) == 0) return;
   attributes.nice = 0;
   if (syscall(SYS_sched_setattr, 0, &attributes, 0) < 0) {
@@ -140,6 +145,21 @@ Result<std::unique_ptr<Wire>> Wire::start(const WireOptions& options) {
 
 Wire::Wire(std::unique_ptr<Thread> thread) : thread_(std::move(thread)) {}
 Wire::~Wire() = default;
+
+Result<void> Wire::outrank_other_threads() {
+  return thread_->run([]() -> Result<void> {
+    const int wanted = getpriority(PRIO_PROCESS, 0) + kNiceLead;  // on Linux, each thread has its own value
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator("/proc/self/task", error)) {
+      const auto thread = static_cast<id_t>(std::stoul(entry.path().filename()));
+      if (thread == static_cast<id_t>(gettid()) || getpriority(PRIO_PROCESS, thread) >= wanted) continue;
+      if (setpriority(PRIO_PROCESS, thread, wanted) != 0 && errno != ESRCH)
+        return fail_errno(errno, "lowering the priority of thread {}", thread);
+    }
+    if (error) return fail_errno(error.value(), "listing /proc/self/task");
+    return {};
+  });
+}
 
 Result<void> Wire::add_node(const std::string& name, Ipv4 address, WirePort port) {
   return thread_->run([&] { return thread_->loop().add_node(name, address, std::move(port)); });

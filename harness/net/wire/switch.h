@@ -92,6 +92,11 @@ class Wire {
   Wire(const Wire&) = delete;
   Wire& operator=(const Wire&) = delete;
 
+  // Without the right to raise its own priority, the wire shares its CPU time equally with hundreds of load threads,
+  // and their TLS handshakes stall every link. This lowers the process's other threads instead, for good. Threads and
+  // programs that they start inherit that. It changes nothing where the wire could raise its own.
+  Result<void> outrank_other_threads();
+
   // kInput when the name or the address is taken or the address is not in the cell's network. A name that was removed
   // may come back, with its rules and counters.
   Result<void> add_node(const std::string& name, Ipv4 address, WirePort port);

@@ -3,15 +3,20 @@
 
 #include <gtest/gtest.h>
 #include <poll.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <bit>
 #include <cerrno>
+#include <cstdlib>
 #include <filesystem>
 #include <map>
 #include <thread>
 
 #include "harness/base/eventually.h"
+#include "harness/base/proc.h"
 #include "harness/base/random.h"
 #include "harness/net/wire/capture_testing.h"
 #include "harness/net/wire/frame.h"
@@ -368,6 +373,27 @@ TEST_F(SwitchTest, MayBeUsedFromManyThreads) {
   }
   for (std::thread& thread : threads) thread.join();
   EXPECT_TRUE(wire_->rules().empty());
+}
+
+[[noreturn]] void exit_with_lead_of_unprivileged_wire() {
+  constexpr uid_t kNobody = 65534;
+  constexpr int kBroken = 100;
+  const rlimit none{};
+  if (setrlimit(RLIMIT_NICE, &none) != 0 || (geteuid() == 0 && setuid(kNobody) != 0)) std::_Exit(kBroken);
+  const auto started = Wire::start({}).value();
+  if (!started->outrank_other_threads()) std::_Exit(kBroken);
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/task")) {
+    const pid_t thread = std::stoi(entry.path().filename());
+    if (program_name(thread) == "wire")
+      std::_Exit(getpriority(PRIO_PROCESS, 0) - getpriority(PRIO_PROCESS, static_cast<id_t>(thread)));
+  }
+  std::_Exit(kBroken);
+}
+
+TEST(SwitchDeathTest, OutranksTheOtherThreadsWithoutPrivileges) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");
+  const int lead = std::min(15, 19 - getpriority(PRIO_PROCESS, 0));
+  EXPECT_EXIT(exit_with_lead_of_unprivileged_wire(), testing::ExitedWithCode(lead), "");
 }
 
 }  // namespace
