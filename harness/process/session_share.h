@@ -9,6 +9,9 @@
 
 namespace chamber {
 
+// The share of chamber's own process in a cell. No server gets more.
+inline constexpr double kHarnessCpuShares = 8;
+
 // The session of this process gets so many times as much as one that nobody asked for anything. Programs that it starts
 // in sessions of their own (PostgreSQL's backends are) get the usual share. Fails where the kernel doesn't share by
 // session, and for more than one share without root's rights.

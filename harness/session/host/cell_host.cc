@@ -82,8 +82,7 @@ class CellHost {
   // Every packet of the cell passes through this program, and the load's clocks are in it: what it waits for a
   // processor looks like the servers' latency.
   static void run_before_servers() {
-    constexpr double kShares = 8;
-    if (const auto shared = share_processors(getpid(), kShares); !shared) {
+    if (const auto shared = share_processors(getpid(), kHarnessCpuShares); !shared) {
       log::debug("the harness keeps the default CPU share: {}", shared.error().message());
     }
   }
