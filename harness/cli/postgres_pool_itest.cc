@@ -41,13 +41,14 @@ checks:
   EXPECT_EQ(run.code, 0) << run.out << run.err;
 }
 
+// The link must use up the slots. At twice this size the logins can fill two cores, and the result is inconclusive.
 TEST_F(PostgresPoolAtNight, TooFewConnectionSlotsFail) {
   const Ended run = chamber({"run", write("pool.yaml", R"(
 name: slots
-about: max_connections suffices for 60 transactions a second over a slow link.
-stack: {postgres: {nodes: 1, parameters: {max_connections: 100}}}
+about: max_connections suffices for 30 transactions a second over a slow link.
+stack: {postgres: {nodes: 1, parameters: {max_connections: 50}}}
 load:
-  - {workload: postgres.bank, rate: 60/s, accounts: 12, reads: 95%, isolation: repeatable_read,
+  - {workload: postgres.bank, rate: 30/s, accounts: 12, reads: 95%, isolation: repeatable_read,
      timeout: 8s, clients: 480}
 faults:
   - {at: 5s, do: delay, target: postgres.all, to: loadbalancer.all, add: 100ms, for: 4s}
