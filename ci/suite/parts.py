@@ -133,7 +133,7 @@ def kubernetes_parts() -> Iterator[Part]:
 
     yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 12),))
     yield Part("kind-platforms", "a team's own components and services", WITH_CLUSTER,
-               (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 14),))
+               (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 15),))
     yield Part("kind-controllers", "External Secrets, Flux and the ingress", (*WITH_SERVERS, CONTROLLERS, CLUSTER),
                (tests(r"^(SecretDelivery|FluxAtNight|IngressAtNight)\.", 4),))
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))

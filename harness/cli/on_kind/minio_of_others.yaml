@@ -42,6 +42,7 @@ spec:
       containers:
         - name: minio
           image: ${MINIO_IMAGE}
+          resources: {requests: {cpu: 250m}}
           command: [minio, server, --certs-dir=/tmp/certs, "http://files-{0...3}.files-peers.storage.svc.cluster.local/data"]
           env:
             - {name: MINIO_ROOT_USER, valueFrom: {secretKeyRef: {name: files, key: rootUser}}}

@@ -131,6 +131,25 @@ TEST_F(TeamComponents, AMinioIsFoundAndServesOverAThinLink) {
                                              "faults proved", "nodes recovered"}));
 }
 
+// The team's MinIO requests half of a machine with two cores.
+TEST_F(TeamComponents, BuiltInPodsFitBesideATeamsCpuRequests) {
+  write_manifests("minio");
+  const std::string scenario = write("mixed.yaml", R"(name: mixed
+about: The built-in Vault runs beside the team's MinIO.
+stack: {vault: 3, objectstore: 4}
+load:
+  - {workload: vault.register, rate: 20/s, keys: 5}
+  - {workload: objectstore.put_get, rate: 10/s, keys: 5}
+duration: 8s
+checks: [{no_lost_acks: vault.register}, {no_lost_acks: objectstore.put_get}]
+)");
+  const Ended run = run_on("  - manifests: minio.yaml\n", {scenario});
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  const json record = json_of(only_folder() / "run.json");
+  EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("minio/minio, helm/minio: 4 nodes"));
+  EXPECT_THAT(origins_of(record, "vault"), ElementsAre(HasSubstr("3 nodes")));
+}
+
 // The pods run chamber's stand-in, not ZITADEL. This tests how chamber finds and drives a deployment shaped like
 // ZITADEL's chart, and says nothing about ZITADEL itself.
 TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLosesANode) {
