@@ -91,6 +91,17 @@ std::uint64_t network_namespace(const Folder& processes, const char* process) {
   return fstatat(processes.fd(), fmt::format("{}/ns/net", process).c_str(), &link, 0) == 0 ? link.st_ino : 0;
 }
 
+Duration cpu_time_of_visible_processes() {
+  Duration sum{};
+  std::array<char, 512> space{};
+  Folder processes(AT_FDCWD, "/proc");
+  while (const char* const process = processes.next_number()) {
+    const ProcessStat stat = parse_process_stat(text_of(processes, fmt::format("{}/stat", process).c_str(), space));
+    sum += tick() * static_cast<std::int64_t>(stat.cpu_ticks);
+  }
+  return sum;
+}
+
 }  // namespace
 
 double busy_threads_per_cpu(const CpuAccounts& before, const CpuAccounts& after, Duration length) {
@@ -145,6 +156,9 @@ bool CountSchedule::due(Instant at, const MachineTime& looked) {
 
 CpuAccounts CpuReader::read(const MachineTime& machine) {
   CpuAccounts accounts{machine};
+  // This comes first because it is compared with `machine`. In a busy cell the threads take over a second to read.
+  accounts.own = cpu_time_of_visible_processes();
+  accounts.busy_while_read = machine_time().value_or(machine).busy - machine.busy;
   std::unordered_map<int, ThreadTime> seen;
   std::array<char, 512> space{};
   Folder processes(AT_FDCWD, "/proc");
@@ -152,8 +166,6 @@ CpuAccounts CpuReader::read(const MachineTime& machine) {
   while (const char* const process = processes.next_number()) {
     const std::uint64_t node = network_namespace(processes, process);
     Folder tasks(processes.fd(), fmt::format("{}/task", process).c_str());
-    const ProcessStat stat = parse_process_stat(text_of(processes, fmt::format("{}/stat", process).c_str(), space));
-    accounts.own += tick() * static_cast<std::int64_t>(stat.cpu_ticks);
     while (const char* const task = tasks.next_number()) {
       // Nanoseconds on a CPU, and ready without one (the kernel's Documentation/scheduler/sched-stats).
       std::string_view text = text_of(tasks, fmt::format("{}/schedstat", task).c_str(), space);
@@ -202,8 +214,10 @@ StarvationMeter::Shares StarvationMeter::between(const Count& from, const Count&
   const CpuAccounts& after = to.accounts;
   const double wall = seconds(to.at - from.at);
   const double machine = wall * after.cpus;
+  // What the cell used during the earlier reading may already be in `before.own`, and must not be blamed on others.
+  const Duration busy = after.busy - before.busy - before.busy_while_read;
   return {.idle = seconds(after.idle - before.idle) / machine,
-          .others = (seconds(after.busy - before.busy) - seconds(after.own - before.own)) / machine,
+          .others = seconds(busy - (after.own - before.own)) / machine,
           .waiting = seconds(after.own_wait - before.own_wait) / wall};
 }
 

@@ -39,8 +39,9 @@ struct ThreadTime {
   Duration waiting{};  // ready, without a CPU
 };
 struct CpuAccounts : MachineTime {
-  Duration own{};       // used by every process that can be seen: in a cell, those of the cell
-  Duration own_wait{};  // for which their threads were ready and had no CPU, all together
+  Duration own{};              // used by every process that can be seen: in a cell, those of the cell
+  Duration own_wait{};         // for which their threads were ready and had no CPU, all together
+  Duration busy_while_read{};  // by how much `busy` grew while `own` was read
   std::map<std::uint64_t, ThreadTime> nodes = {};  // by network namespace, without that of the harness
 };
 

@@ -97,6 +97,17 @@ TEST_F(StarvationMeterTest, ACellThatUsesTheMachineUpItselfIsNotStarved) {
   EXPECT_THAT(notes_, IsEmpty());
 }
 
+TEST_F(StarvationMeterTest, ASlowReadingDoesNotBlameOthersForTheCellsOwnLoad) {
+  second(1000, 500, 0);
+  accounts_.busy_while_read = milliseconds(1000);
+  second(0, 3000, 9000);  // it includes half of the next second
+  accounts_.busy_while_read = {};
+  second(0, 1000, 9000);
+  EXPECT_THAT(notes_, IsEmpty());
+  second(0, 1000, 9000);
+  EXPECT_THAT(notes_, ElementsAre("3000 cell begins"));
+}
+
 TEST_F(StarvationMeterTest, OthersThatKeepNobodyWaitingAreNoStarvation) {
   second(1000, 500, 0);
   second(0, 400, 100);     // at a low priority
