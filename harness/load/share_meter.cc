@@ -43,8 +43,8 @@ void ShareMeter::looked(Instant at, std::uint32_t ready) {
 
 // A slice without a look was one in which this thread, too, waited: as many as in the one before it.
 void ShareMeter::end_slice() {
-  const double before = slices_.empty() ? 1 : slices_.back();
-  slices_.push_back(looks_ > 0 ? sum_ / looks_ : before);
+  if (looks_ > 0) latest_ = sum_ / looks_;
+  slices_.push_back(latest_);
   sum_ = 0;
   looks_ = 0;
   if (slices_.size() == kSlicesOfNote) write();

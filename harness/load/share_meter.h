@@ -44,6 +44,7 @@ class ShareMeter {
   Note note_;
   Instant begin_;               // of the first slice
   std::vector<double> slices_;  // that have ended
+  double latest_ = 1;           // of the last slice that had a look
   double sum_ = 0;              // of the looks in the one that has not
   int looks_ = 0;
 };

@@ -33,5 +33,15 @@ TEST(ShareMeter, TellsHowManyWereReadyForEachProcessor) {
   EXPECT_EQ(notes[1].second, "2 2 2 2 2");
 }
 
+TEST(ShareMeterGap, KeepsTheLastValueAcrossNotes) {
+  std::vector<std::string> notes;
+  ShareMeter meter(2, [&](Instant, std::string_view detail) { notes.emplace_back(detail); });
+  const Instant start(std::chrono::seconds(100));
+  meter.looked(start, 10);
+  meter.looked(start + std::chrono::milliseconds(1200), 4);
+  meter.finish();
+  EXPECT_EQ(notes, (std::vector<std::string>{"5 5 5 5 5 5 5 5 5 5", "5 5 2"}));
+}
+
 }  // namespace
 }  // namespace chamber::load
