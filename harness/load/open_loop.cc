@@ -27,8 +27,7 @@ constexpr Duration kCalm = std::chrono::seconds(1);
 constexpr int kCalmOperations = 6;
 // Farther than any schedule's last number.
 constexpr std::uint64_t kFirstOfTail = 1ULL << 40;
-// The first clients are enough for operations that take so long each, and never more than so many.
-constexpr double kWarmSeconds = 0.1;
+// The limit on the clients that Workload::warm_up_covers() asks for.
 constexpr double kWarmMost = 64;
 constexpr Duration kWarmUp = std::chrono::seconds(5);
 constexpr std::uint32_t kReserveLeast = 2;
@@ -194,7 +193,8 @@ OpenLoop::Engine::~Engine() {
 }
 
 Result<void> OpenLoop::Engine::make_ready() {
-  const auto warm = static_cast<std::uint32_t>(std::min(std::ceil(schedule_.highest_rate() * kWarmSeconds), kWarmMost));
+  const double stalled = std::ceil(schedule_.highest_rate() * seconds(workload_.warm_up_covers()));
+  const auto warm = static_cast<std::uint32_t>(std::min(stalled, kWarmMost));
   const std::uint32_t wanted = std::clamp(std::max(warm, 2 * reserve_), 1U, std::max(1U, options_.workers_most));
   std::unique_lock lock(mutex_);
   made_ready_ = true;

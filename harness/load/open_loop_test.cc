@@ -76,6 +76,21 @@ TEST_F(OpenLoopTest, ClientsAreConnectedBeforeItBegins) {
   for (const Operation& operation : recorded().operations) EXPECT_NE(operation.key, kWarmUp) << "it is not recorded";
 }
 
+TEST_F(OpenLoopTest, AWorkloadMayAskForMoreConnectedClients) {
+  const auto connected = [&](double rate, std::uint32_t limit) {
+    ScriptedWorkload workload(ok);
+    workload.covers = milliseconds(500);
+    LoadOptions options = at_rate(rate, milliseconds(200));
+    options.workers_most = limit;
+    OpenLoop loop(workload, options, recorder_.get(), numbers_);
+    EXPECT_TRUE(loop.make_ready());
+    return workload.clients.load();
+  };
+  EXPECT_EQ(connected(50, 512), 25U);
+  EXPECT_EQ(connected(50, 8), 8U);
+  EXPECT_EQ(connected(1000, 512), 64U);
+}
+
 TEST_F(OpenLoopTest, OneThatWasMadeReadyNeedsNotRun) {
   ScriptedWorkload workload(ok);
   OpenLoop loop(workload, at_rate(100, hours(1)), recorder_.get(), numbers_);

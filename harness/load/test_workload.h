@@ -25,6 +25,9 @@ class ScriptedWorkload : public Workload {
     return std::make_unique<ScriptedClient>(*this);
   }
 
+  Duration warm_up_covers() const override { return covers.value_or(Workload::warm_up_covers()); }
+
+  std::optional<Duration> covers;
   std::atomic<std::uint32_t> clients = 0;
   std::uint32_t refuse_from = UINT32_MAX;
   std::optional<Invocation> warm_up;  // of every client

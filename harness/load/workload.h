@@ -60,6 +60,9 @@ class Workload {
   virtual Result<void> prepare(std::stop_token stop, Deadline deadline);
   // A further client, with the numbers 0, 1, 2, …; called from several threads at once.
   [[nodiscard]] virtual Result<std::unique_ptr<Client>> client(std::uint32_t number) = 0;
+  // Enough clients connect before the load to sit out a stall of this length. The default is short, because an idle
+  // connection may take one of a server's few slots.
+  [[nodiscard]] virtual Duration warm_up_covers() const { return std::chrono::milliseconds(100); }
   // Once, after the load and after every fault was undone: final reads that belong to the history, through
   // session.perform(…, true). Fails when what was left can't be read, which leaves the checks without an end.
   virtual Result<void> finish(Session& session, std::stop_token stop, Deadline deadline);
