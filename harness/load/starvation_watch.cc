@@ -131,7 +131,17 @@ std::optional<MachineTime> machine_time() {
     const bool idle = i == 3 || i == 4;
     (idle ? machine.idle : machine.busy) += tick() * ticks.at(i);
   }
+  machine.steal = tick() * ticks.back();
   return machine;
+}
+
+std::optional<std::string> steal_between(const MachineTime& before, const MachineTime& after) {
+  constexpr double kReportedFrom = 0.02;
+  const Duration total = after.busy + after.idle - before.busy - before.idle;
+  if (total < std::chrono::seconds(1)) return std::nullopt;  // too few ticks for a percentage
+  const double share = seconds(after.steal - before.steal) / seconds(total);
+  if (share < kReportedFrom) return std::nullopt;
+  return fmt::format("{:.0f} %", share * 100);
 }
 
 double CountSchedule::idle_share(const Look& from, const Look& to) {
@@ -275,6 +285,7 @@ Duration StarvationWatch::stop() {
 
 void StarvationWatch::watch(bool count) {
   Pacer::sharpen();
+  const auto first = machine_time();
   const ReadyThreads threads;
   CpuReader reader;
   CountSchedule schedule;
@@ -299,10 +310,13 @@ void StarvationWatch::watch(bool count) {
     }
     // From now on: what the reading took is not lateness.
     next = now() + kProbeEvery;
-    if (!pacer_.sleep_until(next)) return;
+    if (!pacer_.sleep_until(next)) break;
     meter_.woke(next, now());
     if (const auto ready = threads.count()) shares_.looked(now(), *ready);
   }
+  const auto last = machine_time();
+  if (!first || !last) return;
+  if (const auto steal = steal_between(*first, *last)) recorder_.event(EventKind::kNote, kCpuSteal, *steal, now());
 }
 
 }  // namespace chamber::load

@@ -29,9 +29,10 @@ namespace chamber::load {
 
 // What the kernel has counted since some moment long ago. Differences of two are what is used.
 struct MachineTime {
-  double cpus = 1;  // how many there are
-  Duration idle{};  // of all CPUs together; waiting for a disk is idle
-  Duration busy{};  // the same, with what a hypervisor took
+  double cpus = 1;   // how many there are
+  Duration idle{};   // of all CPUs together; waiting for a disk is idle
+  Duration busy{};   // the same, with what a hypervisor took
+  Duration steal{};  // what a hypervisor took
 };
 
 struct ThreadTime {
@@ -47,6 +48,9 @@ struct CpuAccounts : MachineTime {
 
 // Reads /proc/stat. Nothing when the kernel doesn't tell.
 [[nodiscard]] std::optional<MachineTime> machine_time();
+
+// The hypervisor's share of the CPU time between two readings, such as "25 %". Nothing when it is too small to report.
+[[nodiscard]] std::optional<std::string> steal_between(const MachineTime& before, const MachineTime& after);
 
 // When the accounts are worth reading: they take a file of every thread in the cell, /proc/stat takes one. While CPUs
 // are idle nobody is starved, so they are read from the first look on at which few were, and then each second until a

@@ -155,6 +155,21 @@ TEST_F(CountScheduleTest, TheSecondInWhichTheyBecomeIdleIsTheLast) {
   EXPECT_EQ(second(0), "c---------");
 }
 
+TEST(CpuSteal, IsReportedFromTwoPercentOfAllCpuTime) {
+  const auto steal = [](int idle_ms, int busy_ms, int steal_ms) {
+    using std::chrono::milliseconds;
+    constexpr Duration kEarlier = std::chrono::hours(1);
+    return steal_between(
+        {2, kEarlier, kEarlier, kEarlier},
+        {2, kEarlier + milliseconds(idle_ms), kEarlier + milliseconds(busy_ms), kEarlier + milliseconds(steal_ms)});
+  };
+  EXPECT_EQ(steal(1000, 3000, 1000), "25 %");
+  EXPECT_EQ(steal(1000, 3000, 90), "2 %");
+  EXPECT_EQ(steal(1000, 3000, 70), std::nullopt);
+  EXPECT_EQ(steal(0, 10, 10), std::nullopt);
+  EXPECT_EQ(steal(0, 0, 0), std::nullopt);
+}
+
 TEST(CpuReader, ReadsTheKernelsAccounts) {
   CpuReader reader;
   const auto earlier = machine_time();

@@ -28,6 +28,15 @@ bool explains(const std::vector<Window>& windows, Instant start, Instant end) {
   return starved > Duration{} && 2 * starved >= end - start;
 }
 
+// Empty when the history has no such note.
+std::string steal_text(const History& history) {
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject == kCpuSteal)
+      return fmt::format("the hypervisor took {} of the CPU time (steal)", event.detail);
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<Window> starved_windows(const History& history) {
@@ -85,10 +94,12 @@ CheckResult starvation_facts(const History& history, const std::vector<Window>& 
   CheckResult result;
   result.check = "harness in time";
   result.judgement = Judgement::kPass;
+  const std::string steal = steal_text(history);
   if (starved.empty()) {
     const bool ours = std::any_of(history.events.begin(), history.events.end(),
                                   [](const Event& event) { return event.kind == EventKind::kLoadStart; });
     result.summary = ours ? "the run got enough CPU time" : "the history does not record CPU starvation";
+    if (!steal.empty()) result.summary = steal;
     return result;
   }
   Duration sum{};
@@ -102,6 +113,7 @@ CheckResult starvation_facts(const History& history, const std::vector<Window>& 
   result.summary =
       fmt::format("starved of CPU for {} of {}, the longest period {}", human(sum),
                   human(history.complete_until - history.origin), human(longest.front()->to - longest.front()->from));
+  if (!steal.empty()) result.summary += "; " + steal;
   for (const Window* window : longest) {
     if (result.evidence.size() == kMostLines) {
       result.evidence.push_back(fmt::format("… {} periods in all", starved.size()));

@@ -20,6 +20,8 @@ namespace chamber {
 // "starved cell"); the first's detail is kStarvedBegins, the second's what was measured.
 inline constexpr std::string_view kStarved = "starved ";
 inline constexpr std::string_view kStarvedBegins = "begins";
+// The subject of a note whose detail is the hypervisor's share of the run's CPU time: "25 %". It changes no verdict.
+inline constexpr std::string_view kCpuSteal = "CPU steal";
 
 // In order, not overlapping; `what` says what was measured.
 [[nodiscard]] std::vector<Window> starved_windows(const History& history);

@@ -271,5 +271,18 @@ TEST(Starvation, AServerThatUsesUpTheCpusIsNotExcusedByIt) {
   EXPECT_TRUE(shared_processors(builder.history()).empty());
 }
 
+TEST(CpuSteal, IsNamedAndExcusesNothing) {
+  for (const bool is_starved : {false, true}) {
+    HistoryBuilder builder = steady_beside(2000, 6000, 900);
+    if (is_starved) starve(builder, 8000, 8100);
+    builder.event(10'000, EventKind::kNote, "CPU steal", "25 %");
+    const Verdict verdict = judge_starved(builder, {p99(milliseconds(100))});
+    EXPECT_EQ(result(verdict, "latency w").judgement, Judgement::kFail);
+    const std::string summary = result(verdict, "harness in time").summary;
+    EXPECT_THAT(summary, HasSubstr("the hypervisor took 25 % of the CPU time (steal)"));
+    EXPECT_THAT(summary, testing::StartsWith(is_starved ? "starved of CPU" : "the hypervisor"));
+  }
+}
+
 }  // namespace
 }  // namespace chamber
