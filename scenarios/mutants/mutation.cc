@@ -16,7 +16,7 @@ Result<std::vector<Mutant>> test_mutants(const language::Plan& plan) {
     return fail(ErrorKind::kInput, "{} does not pass on a flawless system: {} is {}: {}", *plan.name, result.check,
                 to_string(result.judgement), result.summary);
   }
-  std::vector<Mutator> mutators = failover_mutators(run);
+  std::vector<Mutator> mutators = CHAMBER_TRY(failover_mutators(run));
   for (const language::LoadEntry& load : plan.load) {
     for (const auto make : {data_mutators, service_mutators}) {
       std::vector<Mutator> made = CHAMBER_TRY(make(run, load));

@@ -29,6 +29,13 @@ TEST(Mutation, NamesTheDefectsThatAScenarioWithoutLimitsMisses) {
                                                        "returns late", "flaps"));
 }
 
+TEST(Mutation, AFailoverLimitMayOutlastTheFault) {
+  const std::vector<Mutant> mutants = mutants_of(shipped_plan("defects/postgres-crashed-primary-keeps-lock", {}));
+  const auto mutant = std::ranges::find(mutants, "no failover", &Mutant::name);
+  ASSERT_NE(mutant, mutants.end());
+  EXPECT_THAT(mutant->failed_checks, testing::ElementsAre("roles_changed postgres.primary"));
+}
+
 // A mutant that is killed for another reason than its defect would prove nothing.
 TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
   for (const language::WorkloadSpec& workload : language::standard_vocabulary().workloads) {

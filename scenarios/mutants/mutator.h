@@ -27,6 +27,6 @@ struct Mutator {
 [[nodiscard]] Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const language::LoadEntry& load);
 
 // No node takes over a role until the fault that took its holder has ended.
-[[nodiscard]] std::vector<Mutator> failover_mutators(const HealthyRun& run);
+[[nodiscard]] Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run);
 
 }  // namespace chamber::mutants

@@ -113,6 +113,16 @@ Result<Allowance> allowance_of(const HealthyRun& run, const std::string& load, D
   return allowance;
 }
 
+// How long the checks let a role stay after a fault starts. Zero when they set no `within`.
+Result<Duration> failover_limit(const HealthyRun& run, const std::string& role) {
+  Duration longest{};
+  for (const CheckEntry& check : run.plan.checks) {
+    if (check.kind != "roles_changed" || *check.subject != role || check.parameters.find("within") == nullptr) continue;
+    longest = std::max(longest, CHAMBER_TRY(language::limit_of({check, run.plan, run.budgets, {}}, "within")).at_most);
+  }
+  return longest;
+}
+
 // The end of a stretch whose operations span `length` and are enough to be noticed, even of a rare kind. It leaves the
 // last 2 s of the load, so that service does return.
 Instant end_of_outage(const std::vector<const Operation*>& operations, Instant from, Duration length,
@@ -188,12 +198,13 @@ Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const LoadE
   return mutators;
 }
 
-std::vector<Mutator> failover_mutators(const HealthyRun& run) {
+Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run) {
   std::vector<Mutator> mutators;
   for (const std::string& role : roles_of(run.plan)) {
     const std::vector<const FaultEntry*> faults = failovers_of(run.plan, role);
     if (faults.empty()) continue;
-    const auto apply = [&plan = run.plan, role, faults](History& history) {
+    const Duration limit = CHAMBER_TRY(failover_limit(run, role));
+    const auto apply = [&plan = run.plan, role, faults, limit](History& history) {
       std::erase_if(history.events, [&](const Event& event) {
         return event.kind == EventKind::kRoleChange && event.subject == role && event.at >= history.origin;
       });
@@ -201,7 +212,8 @@ std::vector<Mutator> failover_mutators(const HealthyRun& run) {
       for (const FaultEntry* fault : faults) {
         if (!fault->length) continue;
         const Instant end = history.origin + fault->end();
-        history.events.push_back({end + kSecond, EventKind::kRoleChange, role, "node-late"});
+        const Instant late = std::max(end, history.origin + *fault->at + limit) + kSecond;
+        history.events.push_back({late, EventKind::kRoleChange, role, "node-late"});
         for (const LoadEntry& load : plan.load) {
           if (load.workload->starts_with(component)) refuse(history, {*load.name(), history.origin + *fault->at, end});
         }
