@@ -36,6 +36,14 @@ TEST(Mutation, AFailoverLimitMayOutlastTheFault) {
   EXPECT_THAT(mutant->failed_checks, testing::ElementsAre("roles_changed postgres.primary"));
 }
 
+TEST(Mutation, AFailoverLimitBeyondTheLoadIsAGap) {
+  const std::vector<Mutant> mutants =
+      mutants_of(shipped_plan("defects/postgres-crashed-primary-keeps-lock", {"checks[3].within=10m"}));
+  const auto mutant = std::ranges::find(mutants, "no failover", &Mutant::name);
+  ASSERT_NE(mutant, mutants.end());
+  EXPECT_FALSE(mutant->killed());
+}
+
 // A mutant that is killed for another reason than its defect would prove nothing.
 TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
   for (const language::WorkloadSpec& workload : language::standard_vocabulary().workloads) {

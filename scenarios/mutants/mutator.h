@@ -26,7 +26,7 @@ struct Mutator {
 // quarter and a second longer than the plan's limits allow, or 10 s where it has none.
 [[nodiscard]] Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const language::LoadEntry& load);
 
-// No node takes over a role until the fault that took its holder has ended.
+// No node takes over a role until the fault that took its holder has ended, and `within` or the load is over.
 [[nodiscard]] Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run);
 
 }  // namespace chamber::mutants

@@ -212,7 +212,7 @@ Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run) {
       for (const FaultEntry* fault : faults) {
         if (!fault->length) continue;
         const Instant end = history.origin + fault->end();
-        const Instant late = std::max(end, history.origin + *fault->at + limit) + kSecond;
+        const Instant late = std::max(end, history.origin + std::min(*fault->at + limit, *plan.duration)) + kSecond;
         history.events.push_back({late, EventKind::kRoleChange, role, "node-late"});
         for (const LoadEntry& load : plan.load) {
           if (load.workload->starts_with(component)) refuse(history, {*load.name(), history.origin + *fault->at, end});
@@ -221,8 +221,11 @@ Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run) {
       history.sort();
       return true;
     };
-    mutators.push_back({"no failover", role, "no other node takes the role while the fault lasts",
-                        "add {roles_changed: " + role + "}", apply});
+    const bool has_limit = limit > Duration::zero();
+    mutators.push_back(
+        {"no failover", role,
+         has_limit ? "no other node takes the role in time" : "no other node takes the role while the fault lasts",
+         (has_limit ? "tighten `within` of {roles_changed: " : "add {roles_changed: ") + role + "}", apply});
   }
   return mutators;
 }
