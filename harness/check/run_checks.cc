@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "harness/check/noise/free_clients.h"
+#include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
@@ -58,6 +59,7 @@ class Excuses {
 
   void consider(const Check& check, CheckResult& result) {
     if (!check.judges_time || result.judgement != Judgement::kFail) return;
+    if (check.judges_latency && fails_by_injected_delay(check, result)) return;
     if (!free_) free_ = with_free_clients(history_);
     if (free_->waited > 0 && excuses(check, result, free_->history, kClients)) {
       result.summary += "; but the cause may be the harness, which had too few clients";
@@ -116,6 +118,15 @@ class Excuses {
     result.evidence.push_back(fmt::format(
         "the machine was short of CPU for {}, which does not explain {:.2f}s over the limit", human(sum), excess));
     return false;
+  }
+
+  bool fails_by_injected_delay(const Check& check, CheckResult& result) const {
+    const std::optional<History> delayed = with_only_injected_delay(history_);
+    if (!delayed) return false;
+    const CheckResult alone = run_one(*delayed, check);
+    if (alone.judgement != Judgement::kFail) return false;
+    result.evidence.push_back("the injected delay alone fails it: " + alone.summary);
+    return true;
   }
 
   // Whether the check fails no more on a history that lacks the cause; says so in its evidence.

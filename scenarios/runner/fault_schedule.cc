@@ -13,6 +13,7 @@
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/runner/broken_parts.h"
@@ -123,12 +124,23 @@ std::vector<std::string> leaders_last(Platform& platform, std::vector<std::strin
   return nodes;
 }
 
-// Those loads, by name, for which the fault leaves no server running, or no load balancer before it.
-std::vector<std::string> loads_without_server(const RunRequest& request, const language::FaultEntry& fault,
-                                              const std::vector<std::string>& hurt) {
-  const bool stops_node = *fault.kind == "kill" || *fault.kind == "lose_power" ||
-                          (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
-  if (!stops_node) return {};
+bool stops_nodes(const language::FaultEntry& fault) {
+  return *fault.kind == "kill" || *fault.kind == "lose_power" ||
+         (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
+}
+
+// The least that a fault adds to a round trip between the clients and its targets.
+Result<Duration> added_round_trip(const language::FaultEntry& fault) {
+  if (*fault.kind != "delay") return Duration::zero();
+  const auto to = CHAMBER_TRY(fault.parameters.maybe<std::string>("to"));
+  if (to != language::kClients) return Duration::zero();
+  const LinkRule link = CHAMBER_TRY(link_fault(fault.parameters));
+  const auto direction = CHAMBER_TRY(fault.parameters.maybe<std::string>("direction"));
+  return std::max(Duration::zero(), link.delay - link.jitter) * (direction.value_or("both") == "both" ? 2 : 1);
+}
+
+// The names of the loads that have all of their servers, or all of their load balancers, among these nodes.
+std::vector<std::string> loads_that_need(const RunRequest& request, const std::vector<std::string>& hurt) {
   std::map<std::string, std::size_t> left;  // by component
   for (const NodeSpec& node : request.platform.substrate().nodes()) {
     left[node.component] += std::ranges::find(hurt, node.name) == hurt.end() ? 1U : 0U;
@@ -364,6 +376,7 @@ Result<void> FaultSchedule::inject(const language::FaultEntry& entry, Chosen& ch
 Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,
                                  FaultOutcome& outcome) {
   const std::string subject = fault.describe();
+  const Duration round_trip = CHAMBER_TRY(added_round_trip(entry));
   const Instant started = now();
   const Result<void> applied = fault.apply();
   if (!applied) {
@@ -377,16 +390,23 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
     under_way_.push_back(subject);
   }
   const auto proof = fault.prove(request_.stop);
+  const Instant proven_at = now();
   if (proof) outcome.proof = *proof;
   recorder_.event(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, subject,
                   proof ? *proof : proof.error().message());
-  if (proof) {
-    for (const std::string& load : loads_without_server(request_, entry, nodes)) {
+  if (proof && stops_nodes(entry)) {
+    for (const std::string& load : loads_that_need(request_, nodes)) {
       recorder_.event(EventKind::kNote, std::string(kNoServerFor) + load, subject);
     }
   }
   tell(fmt::format("{}: {}", subject, proof ? *proof : "not proven: " + proof.error().message()));
   static_cast<void>(sleep_until(time_of(entry.end()), request_.stop));  // a stop ends the fault now
+  if (proof && round_trip > Duration::zero()) {
+    const std::string detail = injected_delay_text(round_trip, now() - proven_at);
+    for (const std::string& load : loads_that_need(request_, nodes)) {
+      recorder_.event(EventKind::kNote, std::string(kInjectedDelayFor) + load, detail, proven_at);
+    }
+  }
   recorder_.event(EventKind::kFaultUndo, subject, "");
   Result<std::string> undone = undo(fault);
   // A team's own undo that does not work makes the run inconclusive. Any other error is the harness's, and ends it.

@@ -3,8 +3,7 @@
 // of its servers' own. The run records how many were ready (harness/load/share_meter.h); here it is judged.
 //
 // A percentile of latency that fails is tried again by a clock that goes as much slower as there were more threads than
-// processors. What really is slow (a link, a disk, a queue) fails by it too, for threads that wait for those aren't
-// ready.
+// processors. That clock also shortens waits for a link or a disk; see injected_delay.h for the exception.
 //
 // Where a server gets less than a quarter of a processor, health checks and time-outs no longer tell it from one that
 // has gone, and no clock puts that right: such a time explains whatever was not served in it, as starvation does

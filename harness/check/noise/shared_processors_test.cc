@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/service/availability.h"
@@ -59,6 +60,38 @@ TEST(SharedProcessors, WhatIsSlowerThanTheyExplainFails) {
   HistoryBuilder idle = steady_taking(110);
   share(idle, "1");
   EXPECT_EQ(judge_shared(idle).overall, Judgement::kFail);
+}
+
+// Operations take 180 ms, and a delay lasts from 2 s to 7 s.
+HistoryBuilder with_delay(const std::string& load, int round_trip_ms, const std::string& threads) {
+  HistoryBuilder builder = steady_taking(180);
+  builder.add("other", 8, Function::kWrite, 0, 1, 3000, 3001);
+  share(builder, threads);
+  builder.event(2000, EventKind::kNote, std::string(kInjectedDelayFor) + load,
+                injected_delay_text(milliseconds(round_trip_ms), milliseconds(5000)));
+  return builder;
+}
+
+TEST(SharedProcessors, DoNotExplainAnInjectedDelay) {
+  for (const char* threads : {"2", "10"}) {
+    HistoryBuilder builder = with_delay("w", 120, threads);
+    builder.add("w", 7, Function::kWrite, 0, 1, 1000, 1001);
+    builder.add("w", 7, Function::kWrite, 0, 1, 3000, 3001, Outcome::kFail);
+    builder.add("w", 7, Function::kWrite, 0, 1, 6999, 7001);
+    const Verdict verdict = judge_shared(builder);
+    EXPECT_EQ(verdict.overall, Judgement::kFail) << threads;
+    EXPECT_THAT(verdict.results[2].evidence.back(), HasSubstr("is 120ms"));
+  }
+}
+
+TEST(SharedProcessors, ExplainWhatAnInjectedDelayDoesNot) {
+  HistoryBuilder within_limit = with_delay("w", 80, "2");
+  EXPECT_EQ(judge_shared(within_limit).overall, Judgement::kInconclusive);
+  HistoryBuilder other_load = with_delay("other", 120, "2");
+  EXPECT_EQ(judge_shared(other_load).overall, Judgement::kInconclusive);
+  HistoryBuilder avoids_link = with_delay("w", 120, "2");
+  avoids_link.add("w", 7, Function::kWrite, 0, 1, 3000, 3050);
+  EXPECT_EQ(judge_shared(avoids_link).overall, Judgement::kInconclusive);
 }
 
 // A load balancer that asks a server with a tenth of a processor takes it for gone.
