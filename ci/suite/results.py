@@ -15,6 +15,7 @@ class Result:
     name: str
     seconds: float = 0
     remark: str = ""  # the summary lists it, also for a test that passed
+    output: str = ""  # the last lines of a failed command; a CI system may keep only the end of a log
 
 
 def is_strict() -> bool:
@@ -36,11 +37,16 @@ def is_green(results: list[Result]) -> bool:
     return "passed" in statuses and "failed" not in statuses and not (is_strict() and "skipped" in statuses)
 
 
+def summary_entry(result: Result) -> str:
+    title = f"  {result.name}" + (f": {result.remark}" if result.remark else "")
+    return "\n    | ".join([title, *result.output.splitlines()])
+
+
 def summary(results: list[Result]) -> str:
     lines = ["", f"The {SLOWEST_SHOWN} slowest:"]
     lines += [f"  {result.seconds:7.1f} s  {result.name}" for result in sorted(results, key=lambda r: -r.seconds)[:SLOWEST_SHOWN]]
     for status, title in (("passed", "Passed with a remark"), ("skipped", "Skipped"), ("failed", "Failed")):
         listed = [result for result in results if result.status == status and (result.remark or status != "passed")]
         if listed:
-            lines += ["", f"{title}:", *(f"  {one.name}" + (f": {one.remark}" if one.remark else "") for one in listed)]
+            lines += ["", f"{title}:", *map(summary_entry, listed)]
     return "\n".join([*lines, "", counted(results)])

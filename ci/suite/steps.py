@@ -11,13 +11,15 @@ import subprocess
 import time
 import xml.etree.ElementTree
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import IO, Any, TypeVar
 
 from .needs import CELL_REMOVAL_SECONDS, CHAMBER
 from .results import Result, Status
 
 T = TypeVar("T")
 Share = tuple[int, int]  # (2, 5) is the second of five
+LAST_LINES = 20
+LAST_LINE_WIDTH = 300
 # UBSan prints no summary by default.
 SANITIZER_REPORT = re.compile(r"SUMMARY: \w+Sanitizer: .*|^\S+:\d+:\d+: runtime error: .*", re.MULTILINE)
 # As unittest and `go test -v` report them. Both exit with code 0.
@@ -34,9 +36,13 @@ def file_name(text: str) -> str:
     return re.sub(r"\W+", "-", text).strip("-")
 
 
-def run_tests(command: Sequence[str | pathlib.Path], env: dict[str, str] | None = None) -> int:
+def last_lines(output: str) -> str:
+    return "\n".join(line[:LAST_LINE_WIDTH] for line in output.strip().splitlines()[-LAST_LINES:])
+
+
+def run_tests(command: Sequence[str | pathlib.Path], env: dict[str, str] | None = None, output: IO[bytes] | None = None) -> int:
     """Returns the exit code. After an interrupt, subprocess.run would leave the command only 0.25 s to clean up."""
-    with subprocess.Popen(command, env=env) as process:
+    with subprocess.Popen(command, env=env, stdout=output, stderr=output) as process:
         try:
             return process.wait()
         except KeyboardInterrupt:
@@ -49,6 +55,15 @@ def run_tests(command: Sequence[str | pathlib.Path], env: dict[str, str] | None 
             process.kill()
 
 
+def run_logged(command: Sequence[str], log: pathlib.Path, env: dict[str, str] | None = None) -> int:
+    """As run_tests, and copies the output to `log`."""
+    with subprocess.Popen(["tee", "-i", log], stdin=subprocess.PIPE) as tee:
+        code = run_tests(command, env, tee.stdin)
+    if tee.returncode:
+        raise subprocess.CalledProcessError(tee.returncode, f"tee {log}")
+    return code
+
+
 @dataclasses.dataclass(frozen=True)
 class Command:
     """Counts as one test, which passes with exit code 0."""
@@ -59,11 +74,12 @@ class Command:
     def run(self, folder: pathlib.Path) -> list[Result]:
         start = time.monotonic()
         log = folder / f"{file_name(self.line)}.txt"
-        logged = ["bash", "-o", "pipefail", "-c", '"$@" 2>&1 | tee -i "$0"', str(log)] if self.files else []
-        code = run_tests([*logged, "bash", "-c", self.line])
-        skipped = SKIPPED_TESTS.findall(log.read_text(errors="replace")) if logged else []
-        return [Result("failed" if code else "passed", self.line, time.monotonic() - start, f"exit code {code}" if code else ""),
-                *(Result("skipped", self.line, remark=line) for line in skipped)]
+        code = run_logged(["bash", "-c", self.line], log)
+        seconds, output = time.monotonic() - start, log.read_text(errors="replace")
+        skipped = [Result("skipped", self.line, remark=line) for line in SKIPPED_TESTS.findall(output) if self.files]
+        if code:
+            return [Result("failed", self.line, seconds, f"exit code {code}", last_lines(output)), *skipped]
+        return [Result("passed", self.line, seconds), *skipped]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -140,9 +156,8 @@ class Ctest:
             return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
-        if code := run_tests(["bash", "-c", '"$@" | tee -i "$0"', log, *self.command(chosen, junit)],
-                             {**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"}):
-            raise subprocess.CalledProcessError(code, f"tee {log}")
+        run_logged(self.command(chosen, junit), log,
+                   {**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"})
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
         results = []

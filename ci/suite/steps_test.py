@@ -1,14 +1,31 @@
-"""How the cases in a matrix's result.json count."""
+"""How a command and the cases in a matrix's result.json count."""
 
+import pathlib
+import tempfile
 import unittest
 
-from .steps import Matrix
+from .results import summary
+from .steps import Command, Matrix
 
 MISSED = "A known defect was not reproduced in this run on patroni 3.1.0"
 
 
 def case(status, *defects):
     return {"id": "a", "status": status, "why": "", "attempts": [{"why": "", "seconds": 1, "facts": {"known_defects": defects}}]}
+
+
+class CommandResults(unittest.TestCase):
+    def summary_of(self, line):
+        with tempfile.TemporaryDirectory() as folder:
+            return summary(Command(line).run(pathlib.Path(folder)))
+
+    def test_the_summary_repeats_the_last_lines_of_a_failure(self):
+        said = self.summary_of("seq 21; echo cause >&2; exit 3")
+        self.assertIn(": exit code 3\n    | 3\n", said)
+        self.assertTrue(said.endswith("    | cause\n\n0 passed, 1 failed, 0 skipped"), said)
+
+    def test_the_summary_has_no_output_of_a_pass(self):
+        self.assertNotIn("|", self.summary_of("echo fine"))
 
 
 class MatrixResults(unittest.TestCase):
