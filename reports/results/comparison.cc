@@ -36,15 +36,18 @@ Result<RunSet> load_side(Database& database, Filter filter, const std::string& s
   (side.find('=') == std::string::npos ? filter.release : filter.version) = side;
   const Where where(filter);
   RunSet runs;
-  const auto rows = CHAMBER_TRY(
-      database.run("SELECT r.scenario, r.status, r.why FROM chamber_runs AS r" + where.text() + " ORDER BY r.started",
-                   where.values()));
+  const auto rows = CHAMBER_TRY(database.run(
+      "SELECT r.scenario, r.status, r.why, r.versions FROM chamber_runs AS r" + where.text() + " ORDER BY r.started",
+      where.values()));
   if (rows.empty()) {
     return fail(ErrorKind::kInput, "no run of '{}' is stored; use a release, or a version such as vault=1.21.0", side);
   }
-  for (const Row& row : rows) runs.ends[*row[0]].push_back({*row[1], *row[2]});
+  std::set<std::string> seen;
+  for (const Row& row : rows) {
+    runs.ends[*row[0]].push_back({*row[1], *row[2]});
+    if (seen.insert(*row[3]).second) add_versions(runs.versions, *row[3]);
+  }
   runs.figures = CHAMBER_TRY(figures_where(database, where));
-  runs.versions = CHAMBER_TRY(versions_where(database, where));
   return runs;
 }
 
@@ -158,9 +161,7 @@ std::vector<Period> periods_of(const std::vector<Row>& rows) {
     const auto [place, is_new] = known.try_emplace({*row[kRelease], *row[kVersions]}, periods.size());
     if (is_new) periods.push_back({row[kStarted]->substr(0, 10), *row[kRelease]});
     RunSet& runs = periods[place->second].runs;
-    if (is_new) {
-      for (const auto& [component, version] : versions_in(*row[kVersions])) runs.versions[component].insert(version);
-    }
+    if (is_new) add_versions(runs.versions, *row[kVersions]);
     if (*row[kRun] != last_run) runs.ends[*row[kScenario]].push_back({*row[kStatus], *row[kWhy]});
     last_run = *row[kRun];
     runs.figures.push_back({*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue])});

@@ -52,13 +52,15 @@ Result<std::vector<Measured>> figures_where(Database& database, const Where& whe
   return figures;
 }
 
+void add_versions(VersionSets& versions, const std::string& column) {
+  for (const auto& [component, version] : versions_in(column)) versions[component].insert(version);
+}
+
 Result<VersionSets> versions_where(Database& database, const Where& where) {
   const auto rows =
       CHAMBER_TRY(database.run("SELECT DISTINCT r.versions FROM chamber_runs AS r" + where.text(), where.values()));
   VersionSets versions;
-  for (const Row& row : rows) {
-    for (const auto& [component, version] : versions_in(*row[0])) versions[component].insert(version);
-  }
+  for (const Row& row : rows) add_versions(versions, *row[0]);
   return versions;
 }
 

@@ -29,6 +29,8 @@ class Where {
 [[nodiscard]] double rounded(double value);
 
 [[nodiscard]] Result<std::vector<Measured>> figures_where(Database& database, const Where& where);
+// Adds those in one run's column `versions`.
+void add_versions(VersionSets& versions, const std::string& column);
 [[nodiscard]] Result<VersionSets> versions_where(Database& database, const Where& where);
 
 }  // namespace chamber::results
