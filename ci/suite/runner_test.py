@@ -87,7 +87,7 @@ class Runner(unittest.TestCase):
         self.git("commit", "--allow-empty", "-m", "Define parts")
 
     def call(self, *arguments, ci="true", program="test"):
-        done = subprocess.run([self.root / "ci" / program, *arguments], capture_output=True, text=True,
+        done = subprocess.run([self.root / "ci" / program, *arguments], capture_output=True, text=True, start_new_session=True,
                               env={**os.environ, "CHAMBER_CACHE": str(self.folder / "cache"), "CI": ci,
                                    "CHAMBER_REQUIRE_CAPABILITIES": ""})
         self.said = done.stdout + done.stderr
@@ -134,6 +134,12 @@ class Runner(unittest.TestCase):
         self.define(part("one", "Command('test -e ../tried'), Command('! mkdir ../tried || kill -KILL $PPID')"))
         self.assertEqual(self.call("--night")[0], -9)
         self.assertEqual(self.call("--night"), (1, "0 passed, 2 failed, 0 skipped"))
+
+    def test_a_step_can_print_after_a_signal_to_its_process_group(self):
+        (self.root / "step.sh").write_text("trap '' INT TERM; kill -TERM 0; seq 30000 && touch ../cleaned")
+        self.define(noting("one", "exec bash step.sh"))
+        self.assertEqual(self.call("--night")[0], 130)
+        self.assertTrue((self.root.parent / "cleaned").exists())
 
     def test_sigterm_ends_the_processes_of_a_step(self):
         (self.root / "slow.py").write_text("import os, sys, time\ntry:\n os.kill(int(sys.argv[1]), 15)\n time.sleep(20)\n"

@@ -18,6 +18,7 @@ from .results import Result, Status
 
 T = TypeVar("T")
 Share = tuple[int, int]  # (2, 5) is the second of five
+OUTPUT_SECONDS = 60  # for the rest of the output, after a command has ended
 LAST_LINES = 20
 LAST_LINE_WIDTH = 300
 # UBSan prints no summary by default.
@@ -55,11 +56,19 @@ def run_tests(command: Sequence[str | pathlib.Path], env: dict[str, str] | None 
             process.kill()
 
 
-def run_logged(command: Sequence[str], log: pathlib.Path, env: dict[str, str] | None = None) -> int:
+def run_logged(command: Sequence[str], log: pathlib.Path, **variables: str) -> int:
     """As run_tests, and copies the output to `log`."""
-    with subprocess.Popen(["tee", "-i", log], stdin=subprocess.PIPE) as tee:
-        code = run_tests(command, env, tee.stdin)
-    if tee.returncode:
+    # In its own session tee outlives a signal to the process group, so that the command can print while it cleans up.
+    with subprocess.Popen(["tee", log], stdin=subprocess.PIPE, start_new_session=True) as tee:
+        try:
+            code = run_tests(command, {**os.environ, "PYTHONUNBUFFERED": "1", **variables}, tee.stdin)
+        finally:
+            try:
+                tee.communicate(timeout=OUTPUT_SECONDS)
+            except subprocess.TimeoutExpired:
+                tee.kill()
+                print(f"The output is still open after {OUTPUT_SECONDS} s. The command may have left a process running.")
+    if tee.returncode and not code:
         raise subprocess.CalledProcessError(tee.returncode, f"tee {log}")
     return code
 
@@ -156,8 +165,7 @@ class Ctest:
             return [Result("failed", title, remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
-        run_logged(self.command(chosen, junit), log,
-                   {**os.environ, "TSAN_OPTIONS": f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}"})
+        run_logged(self.command(chosen, junit), log, TSAN_OPTIONS=f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}")
         # Only ctest's output shows a second try: "1/9 Test #7: vault.Restarts ...***Failed  1.2 sec".
         failed_once = set(re.findall(r"Test +#\d+: (.+?) \.*\*\*\*", log.read_text(errors="replace")))
         results = []
