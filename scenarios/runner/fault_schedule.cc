@@ -16,6 +16,7 @@
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
+#include "scenarios/runner/affected_loads.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
@@ -122,36 +123,6 @@ std::vector<std::string> leaders_last(Platform& platform, std::vector<std::strin
                           [&](const std::string& node) { return std::ranges::find(*leaders, node) == leaders->end(); });
   }
   return nodes;
-}
-
-bool stops_nodes(const language::FaultEntry& fault) {
-  return *fault.kind == "kill" || *fault.kind == "lose_power" ||
-         (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
-}
-
-// The least that a fault adds to a round trip between the clients and its targets.
-Result<Duration> added_round_trip(const language::FaultEntry& fault) {
-  if (*fault.kind != "delay") return Duration::zero();
-  const auto to = CHAMBER_TRY(fault.parameters.maybe<std::string>("to"));
-  if (to != language::kClients) return Duration::zero();
-  const LinkRule link = CHAMBER_TRY(link_fault(fault.parameters));
-  const auto direction = CHAMBER_TRY(fault.parameters.maybe<std::string>("direction"));
-  return std::max(Duration::zero(), link.delay - link.jitter) * (direction.value_or("both") == "both" ? 2 : 1);
-}
-
-// The names of the loads that have all of their servers, or all of their load balancers, among these nodes.
-std::vector<std::string> loads_that_need(const RunRequest& request, const std::vector<std::string>& hurt) {
-  std::map<std::string, std::size_t> left;  // by component
-  for (const NodeSpec& node : request.platform.substrate().nodes()) {
-    left[node.component] += std::ranges::find(hurt, node.name) == hurt.end() ? 1U : 0U;
-  }
-  const auto is_gone = [&](const std::string& component) { return left.contains(component) && left[component] == 0; };
-  std::vector<std::string> loads;
-  for (const language::LoadEntry& load : request.plan.load) {
-    const language::WorkloadSpec& spec = *language::standard_vocabulary().workload(*load.workload);
-    if (is_gone(spec.component) || is_gone(spec.through)) loads.push_back(*load.name());
-  }
-  return loads;
 }
 
 // Claims to hurt and doesn't: its proof must fail.
@@ -395,7 +366,7 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   recorder_.event(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, subject,
                   proof ? *proof : proof.error().message());
   if (proof && stops_nodes(entry)) {
-    for (const std::string& load : loads_that_need(request_, nodes)) {
+    for (const std::string& load : loads_that_need(request_.plan, request_.platform.substrate().nodes(), nodes)) {
       recorder_.event(EventKind::kNote, std::string(kNoServerFor) + load, subject);
     }
   }
@@ -403,7 +374,7 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   static_cast<void>(sleep_until(time_of(entry.end()), request_.stop));  // a stop ends the fault now
   if (proof && round_trip > Duration::zero()) {
     const std::string detail = injected_delay_text(round_trip, now() - proven_at);
-    for (const std::string& load : loads_that_need(request_, nodes)) {
+    for (const std::string& load : loads_that_connect_to(request_.plan, request_.platform.substrate().nodes(), nodes)) {
       recorder_.event(EventKind::kNote, std::string(kInjectedDelayFor) + load, detail, proven_at);
     }
   }
