@@ -7,7 +7,7 @@ on:
 permissions: {contents: read}
 jobs:
   chamber:
-    uses: OWNER/chamber/.github/workflows/matrix.yml@v0.5.0
+    uses: OWNER/chamber/.github/workflows/matrix.yml@v0.6.0
     with:
       matrix: ${{ github.event_name == 'schedule' && 'nightly' || github.ref_type == 'tag' && 'release' || 'quick' }}
       gate: ${{ github.ref_type == 'tag' }}
