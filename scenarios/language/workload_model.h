@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -14,7 +16,7 @@ enum class Data : std::uint8_t {
   kNone,
   kRegisters,
   kLists,
-  kSets,  // read only at the end
+  kSets,
   kRegisterTransactions,
   kListTransactions,
   kAccounts,
@@ -25,8 +27,10 @@ enum class Data : std::uint8_t {
 struct WorkloadModel {
   Data data = Data::kNone;
   std::vector<Function> changes = {};  // the kinds of operations besides reads; with Data::kNone all kinds
-  bool lags = false;                   // reads may be stale, and there are no final reads
+  bool lags = false;                   // reads go to replicas, and may be stale
   std::string_view torn = {};          // the error class of a corrupt read; empty: there is none
+  std::int64_t moved_in_trial = 0;     // of accounts: the amount that went from the first to the second before the load
+  std::map<std::string, std::string> not_guaranteed = {};  // invariants that the system does not promise, and why
 };
 
 }  // namespace chamber::language
