@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../harness/schemas/gate.json
 # What a release is held to: chamber gate FOLDER… The matrix `release` by itself can meet every line.
 name: release
-about: A version of our platform is released only when every line below says yes.
+about: A version of our platform is released only when every rule holds.
 rules:
   - {rule: required_cells}
   # These SLOs are for normal operation. Other scenarios overload the platform or recover after their fault has ended, and

@@ -1,5 +1,5 @@
 name: SERVICE-survives-failover
-about: When the PostgreSQL primary's host is lost, SERVICE loses no write and serves again soon after the failover.
+about: When the PostgreSQL primary is killed, SERVICE loses no write and serves again soon after the failover.
 stack: {postgres: 3, SERVICE: 2}
 load:
   - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
