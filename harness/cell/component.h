@@ -12,6 +12,7 @@
 #include "harness/base/result.h"
 #include "harness/base/task_graph.h"
 #include "harness/cell/node.h"
+#include "harness/cell/parts/processes.h"
 
 namespace chamber {
 
@@ -68,6 +69,16 @@ class Component {
     static_cast<void>(task);
     return {};
   }
+
+  // Whether the node does its work now. It only observes. The text says what was seen, and is empty for a node that
+  // cannot be asked. kInput and kHarness mean that chamber could not find out.
+  virtual Result<std::string> examine(const std::string& /*node*/, Deadline /*deadline*/) { return ""; }
+  // The same for the helper processes that it runs in a node of any component.
+  virtual Result<void> examine_helpers(const NodeSpec& /*node*/) { return {}; }
+  // Of the node's processes that the component itself restarts when they exit.
+  [[nodiscard]] virtual std::vector<Restarts> restarts_in(const std::string& /*node*/) const { return {}; }
+  // How long a node may need to become healthy by itself after a fault, by the server's own timeouts.
+  [[nodiscard]] virtual Duration healing_time() { return std::chrono::seconds(30); }
 
   // Of the node's server, as it says itself.
   virtual Result<std::string> version_of(const std::string& node) {

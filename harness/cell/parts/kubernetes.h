@@ -10,6 +10,7 @@
 #include "harness/base/result.h"
 #include "harness/cell/node.h"
 #include "harness/cell/parts/links.h"
+#include "harness/cell/parts/processes.h"
 
 namespace chamber {
 
@@ -26,6 +27,12 @@ struct PodApi {
   std::string audience;    // … that is good only for this one
 };
 
+struct ContainerStatus {
+  Restarts restarts;
+  std::string why_not_running;  // "CrashLoopBackOff"; empty while it runs
+  bool is_ready = false;
+};
+
 // What Kubernetes does to nodes that are pods. What the harness had written into them by write_file() is in the pod
 // that comes in place of one that went, too; its processes are for start() to start.
 class Pods {
@@ -33,6 +40,11 @@ class Pods {
   virtual ~Pods() = default;
   // What tells the pod from those of the same name before and after it. kUnavailable when there is none.
   virtual Result<std::string> uid(const std::string& node) = 0;
+  // Without ephemeral containers and completed init containers. kUnavailable when the pod is missing, is being deleted
+  // or has none yet.
+  virtual Result<std::vector<ContainerStatus>> containers(const std::string& /*node*/) {
+    return std::vector<ContainerStatus>();
+  }
   // Asks for its end; it has its grace period. Its processes' end is planned.
   virtual Result<void> remove(const std::string& node) = 0;
   // The same by the Eviction API. False when the PodDisruptionBudget of its component forbids it.

@@ -20,6 +20,14 @@ struct ProcessState {
   std::string ended_how;  // "exit code 1", "signal 9 (Killed)"; empty while it runs
 };
 
+// Of a process or container that a supervisor restarts.
+struct Restarts {
+  std::string name;
+  int count = 0;
+  Duration previous_run{};  // how long it ran before its latest exit
+  Duration current_run{};
+};
+
 struct ExecResult {
   int exit_code = 0;   // 128 + signal when it was killed
   std::string output;  // standard output and error, in order, at most 1 MiB
