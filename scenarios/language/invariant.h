@@ -1,6 +1,7 @@
 // A safety check that a workload brings along, and the questions about a plan that decide whether it must hold.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -13,6 +14,9 @@ struct Invariant {
   std::string not_guaranteed = {};  // why the stack does not guarantee it; empty when it does
   bool needs_replication = false;   // it holds only if commits survive a failover
   std::string rollback = {};        // a kind of fault that takes back writes by design: harness/check/safety/rollback.h
+  bool holds_between_faults = false;  // `not_guaranteed` applies only during faults and failovers
+  // Its time limit is suspended during each fault, and for this long after it.
+  std::optional<Duration> grace_after_faults = {};
 };
 
 // As a scenario writes the value; empty when there is none.

@@ -131,7 +131,15 @@ struct FaultSpec {
   bool drawn_by_chaos = false;  // a team's own fault that `chamber chaos` may inject
   // It takes as long as the system needs. Later faults and the end of the load are postponed by that time.
   bool stops_clock = false;
+  bool only_observes = false;  // it disturbs nothing, so no check exempts its time
+  // Why it gives `upheld` nothing to judge with these parameters and this length. Empty or not given: it does.
+  std::function<std::string(const Parameters&, Duration length)> why_no_findings = {};
 };
+
+// For FaultSpec::why_no_findings.
+[[nodiscard]] inline std::string never_has_findings(const Parameters&, Duration) {
+  return "it verifies no guarantee of its own; remove the check";
+}
 
 // A team's own test command.
 struct TestSpec {

@@ -16,6 +16,8 @@ struct Mutator {
   std::string advice;   // how a scenario can detect it
   // False when the history has no place for the defect, such as a load without reads.
   std::function<bool(History&)> apply;
+  // Reported when `apply` is false or not given.
+  std::string why_not_applied = "the load has no operations that could show it; it needs more reads or writes";
 };
 
 // Values that are lost, stale, foreign, duplicated, reordered, torn or invisible for a while, as far as the load's data

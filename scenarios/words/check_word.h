@@ -23,6 +23,7 @@ struct CheckRequest {
   const Plan& plan;
   const NamedBudgets& budgets;  // of the cell
   std::stop_token stop;
+  std::optional<Duration> grace_after_faults = {};  // see Invariant
 
   [[nodiscard]] const std::string& subject() const { return *entry.subject; }
   // "linearizable vault.register"
