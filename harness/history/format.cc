@@ -19,6 +19,7 @@ enum Flag : std::uint8_t {
 constexpr std::uint8_t kFunctionBits = 0x1F;
 constexpr std::uint8_t kOutcomeShift = 5;
 constexpr std::uint8_t kHasValue = 0x80;
+constexpr unsigned kLabelShift = 16;
 constexpr std::size_t kLongestVarint = 10;
 // Two bytes, process, seven 64-bit numbers, three names, the payload's count.
 constexpr std::size_t kLongestRecord = 2 + kLongestVarint * 12;
@@ -131,13 +132,14 @@ bool time_fits(std::int64_t since_origin) {
 
 void OperationCoder::encode(Bytes& bytes, const Operation& operation, std::span<const std::int64_t> payload,
                             bool was_begun) {
+  const std::uint64_t workload = operation.workload | std::uint64_t{operation.label} << kLabelShift;
   std::uint8_t flags = 0;
   if (operation.expected) flags |= kHasExpected;
   if (!payload.empty()) flags |= kHasPayload;
   if (operation.final) flags |= kFinal;
   if (operation.error != 0) flags |= kHasError;
   if (operation.node == previous_node_) flags |= kSameNode;
-  if (operation.workload == previous_workload_) flags |= kSameWorkload;
+  if (workload == previous_workload_) flags |= kSameWorkload;
   if (was_begun) flags |= kWasBegun;
   if (operation.end == kNever) flags |= kNeverEnded;
 
@@ -156,7 +158,7 @@ void OperationCoder::encode(Bytes& bytes, const Operation& operation, std::span<
   if (operation.value) out = write_signed(out, *operation.value);
   if (operation.expected)
     out = write_signed(out, wrapping_difference(*operation.expected, operation.value.value_or(0)));
-  if ((flags & kSameWorkload) == 0) out = write_varint(out, operation.workload);
+  if ((flags & kSameWorkload) == 0) out = write_varint(out, workload);
   if ((flags & kSameNode) == 0) out = write_varint(out, operation.node);
   if (operation.error != 0) out = write_varint(out, operation.error);
   if (!payload.empty()) out = write_varint(out, payload.size());
@@ -164,7 +166,7 @@ void OperationCoder::encode(Bytes& bytes, const Operation& operation, std::span<
   for (const std::int64_t word : payload) put_signed(bytes, word);
 
   previous_start_ = operation.start;
-  previous_workload_ = operation.workload;
+  previous_workload_ = workload;
   previous_node_ = operation.node;
 }
 
@@ -204,7 +206,10 @@ OperationCoder::Decoded OperationCoder::decode(Cursor& cursor, std::vector<std::
   if ((head & kHasValue) != 0) operation.value = cursor.signed_varint();
   if ((flags & kHasExpected) != 0)
     operation.expected = wrapping_sum(cursor.signed_varint(), operation.value.value_or(0));
-  operation.workload = (flags & kSameWorkload) != 0 ? previous_workload_ : get_name(cursor);
+  const std::uint64_t workload = (flags & kSameWorkload) != 0 ? previous_workload_ : cursor.varint();
+  if (workload > std::numeric_limits<std::uint32_t>::max()) cursor.spoil();
+  operation.workload = static_cast<std::uint16_t>(workload);
+  operation.label = static_cast<std::uint16_t>(workload >> kLabelShift);
   operation.node = (flags & kSameNode) != 0 ? previous_node_ : get_name(cursor);
   operation.error = (flags & kHasError) != 0 ? get_name(cursor) : std::uint16_t{0};
   if ((flags & kHasPayload) != 0) {
@@ -214,7 +219,7 @@ OperationCoder::Decoded OperationCoder::decode(Cursor& cursor, std::vector<std::
     for (std::uint64_t i = 0; i < words && cursor.good(); ++i) payload.push_back(cursor.signed_varint());
   }
   previous_start_ = operation.start;
-  previous_workload_ = operation.workload;
+  previous_workload_ = workload;
   previous_node_ = operation.node;
   return {operation, (flags & kWasBegun) != 0};
 }

@@ -17,7 +17,7 @@
 // An operation: u8 function (5 bits), outcome (2 bits), has-value; u8 flags; varint process; signed start since that
 // of the operation before (of the origin for the first); signed start - intended; signed end - start unless never;
 // varint key; signed value; signed expected - value (expected, where there is no value); varint workload, node, error
-// as the flags say; varint count of payload words, each signed.
+// as the flags say; varint count of payload words, each signed. The workload's varint has the label in bits 16 to 31.
 #pragma once
 
 #include <array>
@@ -98,7 +98,7 @@ class OperationCoder {
  private:
   Instant origin_;
   Instant previous_start_;
-  std::uint16_t previous_workload_ = 0;
+  std::uint64_t previous_workload_ = 0;  // with its label
   std::uint16_t previous_node_ = 0;
 };
 

@@ -123,6 +123,8 @@ std::string History::call(const Operation& operation) const {
       return fmt::format(
           "read({}) → {}", key,
           operation.payload_size > 0 ? list_text(*this, payload_of(operation)) : value_text(operation.value));
+    case Function::kConnect:
+      return "connect";
     case Function::kDequeue:
       return done ? fmt::format("dequeue({}) → {}", key, value_text(operation.value)) : fmt::format("dequeue({})", key);
     case Function::kCas:
@@ -138,6 +140,7 @@ std::string History::call(const Operation& operation) const {
 std::string History::describe(const Operation& operation) const {
   std::string text = fmt::format("process {} {} {} [{} … {}]", operation.process, call(operation),
                                  to_string(operation.outcome), when(operation.start), when(operation.end));
+  if (operation.label != 0) text += fmt::format(" as {}", name(operation.label));
   if (operation.node != 0) text += fmt::format(" from {}", name(operation.node));
   if (operation.error != 0) text += fmt::format(" ({})", name(operation.error));
   return text;
@@ -147,6 +150,10 @@ void History::sort() {
   const auto earlier = [](const Operation& a, const Operation& b) {
     return std::tie(a.start, a.process) < std::tie(b.start, b.process);
   };
+  const auto is_probe = [](const Operation& operation) { return operation.function == Function::kConnect; };
+  std::ranges::copy_if(operations, std::back_inserter(probes), is_probe);
+  std::erase_if(operations, is_probe);
+  std::ranges::stable_sort(probes, earlier);
   if (!std::is_sorted(operations.begin(), operations.end(), earlier)) {
     std::stable_sort(operations.begin(), operations.end(), earlier);
   }

@@ -45,8 +45,9 @@ struct History {
   std::vector<std::string> names = {""};  // what operations refer to by number; [0] is "", meaning none
   std::vector<std::string> texts;         // keys and values that are not numbers: see kTextKey
   std::vector<Operation> operations;      // by start, then process
-  std::vector<std::int64_t> payload;      // words of operations that need more than one value
-  std::vector<Event> events;              // by time
+  std::vector<Operation> probes;  // Function::kConnect, in the same order; apart, because they are not part of the load
+  std::vector<std::int64_t> payload;  // words of operations that need more than one value
+  std::vector<Event> events;          // by time
 
   Instant origin;           // when the recorder was opened: zero of the run's clock
   std::string origin_wall;  // the same in UTC, RFC 3339
@@ -79,7 +80,7 @@ struct History {
   // "process 3 write(x, 7) ok [1.200s … 1.204s] from vault-0", for evidence.
   [[nodiscard]] std::string describe(const Operation& operation) const;
 
-  // Brings operations and events into the order promised above.
+  // Brings operations and events into the order promised above, and moves probes out of `operations`.
   void sort();
 };
 

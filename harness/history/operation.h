@@ -33,8 +33,9 @@ enum class Function : std::uint8_t {
   kUse,       // value: the credential or token that was presented; ok: accepted, fail: refused
   kDelete,    // what was under `key` was deleted
   kRenew,     // value: the credential whose lease was renewed
+  kConnect,   // a probe: a new client connected and made one request. See History::probes
 };
-inline constexpr std::uint8_t kFunctions = 15;
+inline constexpr std::uint8_t kFunctions = 16;
 
 [[nodiscard]] std::string_view to_string(Outcome outcome);
 [[nodiscard]] std::string_view to_string(Function function);
@@ -71,6 +72,7 @@ struct Operation {
   std::uint16_t workload = 0;  // index into History::names
   std::uint16_t error = 0;     // index into History::names: the class of the error, 0 for none
   std::uint16_t node = 0;      // index into History::names: what answered, 0 for unknown
+  std::uint16_t label = 0;     // index into History::names: its name in a service file, such as "checkout"; 0 for none
 
   Function function = Function::kRead;
   Outcome outcome = Outcome::kUnknown;

@@ -188,7 +188,7 @@ bool Assembler::names(format::Cursor& cursor, std::vector<std::string>& into) {
 
 bool Assembler::names_known(const Operation& operation) const {
   const std::size_t known = history_.names.size();
-  return operation.workload < known && operation.node < known && operation.error < known;
+  return operation.workload < known && operation.node < known && operation.error < known && operation.label < known;
 }
 
 bool Assembler::operations(format::Cursor& cursor, bool begun) {
@@ -300,6 +300,7 @@ void forget_result(History& history, Operation& operation) {
 }
 
 void cut(History& history, Instant at) {
+  std::erase_if(history.probes, [&](const Operation& probe) { return probe.end >= at; });
   std::erase_if(history.operations, [&](const Operation& operation) { return operation.start >= at; });
   for (Operation& operation : history.operations) {
     if (operation.end >= at && operation.end != kNever) forget_result(history, operation);
@@ -347,7 +348,10 @@ Result<History> parse_history(std::span<const std::byte> bytes) {
 
 Result<History> scan_history(const std::filesystem::path& path, const Visitor& visit) {
   FileInput input = CHAMBER_TRY(FileInput::open_file(path));
-  return read_all(input, visit).context(path.string());
+  const auto visit_load = [&visit](const Operation& operation, std::span<const std::int64_t> payload) {
+    if (operation.function != Function::kConnect) visit(operation, payload);
+  };
+  return read_all(input, visit_load).context(path.string());
 }
 
 Result<void> save_history(const History& history, const std::filesystem::path& path) {
@@ -356,14 +360,15 @@ Result<void> save_history(const History& history, const std::filesystem::path& p
   CHAMBER_CHECK(file.append_names(format::Block::kNames, 0, history.names));
   if (!history.texts.empty()) CHAMBER_CHECK(file.append_names(format::Block::kTexts, 0, history.texts));
   format::Bytes payload;
-  std::span<const Operation> left = history.operations;
-  while (!left.empty()) {
-    payload.clear();
-    format::OperationCoder coder(history.origin);
-    const auto block = left.first(std::min(left.size(), kOperationsPerBlock));
-    for (const Operation& operation : block) coder.encode(payload, operation, history.payload_of(operation), false);
-    CHAMBER_CHECK(file.append(format::Block::kEnded, payload));
-    left = left.subspan(block.size());
+  for (std::span<const Operation> left : {std::span(history.operations), std::span(history.probes)}) {
+    while (!left.empty()) {
+      payload.clear();
+      format::OperationCoder coder(history.origin);
+      const auto block = left.first(std::min(left.size(), kOperationsPerBlock));
+      for (const Operation& operation : block) coder.encode(payload, operation, history.payload_of(operation), false);
+      CHAMBER_CHECK(file.append(format::Block::kEnded, payload));
+      left = left.subspan(block.size());
+    }
   }
   payload.clear();
   for (const Event& event : history.events) format::put_event(payload, event, history.origin);
@@ -371,7 +376,7 @@ Result<void> save_history(const History& history, const std::filesystem::path& p
   payload.clear();
   payload.push_back(history.complete ? 1 : 0);
   format::put_signed(payload, (history.complete_until - history.origin).count());
-  format::put_varint(payload, history.operations.size());
+  format::put_varint(payload, history.operations.size() + history.probes.size());
   format::put_text(payload, history.incomplete_reason);
   CHAMBER_CHECK(file.append(format::Block::kEnd, payload));
   return file.close();

@@ -19,7 +19,8 @@ namespace chamber {
 
 // The same without holding the operations: `visit` is called for each ended one in the order of the file (nearly by
 // end); the span is its payload and lives until the call returns. The returned history holds all but operations and
-// payload. Operations beyond complete_until may have been visited: look at `complete` before judging.
+// payload. Operations beyond complete_until may have been visited: look at `complete` before judging. Probes are left
+// out.
 [[nodiscard]] Result<History> scan_history(
     const std::filesystem::path& path,
     const std::function<void(const Operation&, std::span<const std::int64_t>)>& visit);

@@ -67,6 +67,7 @@ class Recorder::Impl {
   Result<void> status() const;
   Result<void> close();
   Instant origin() const { return origin_; }
+  Instant last_fault_change() const { return last_fault_change_; }
 
  private:
   void write_until(const std::stop_token& stop);
@@ -88,6 +89,7 @@ class Recorder::Impl {
 
   std::mutex events_mutex_;
   std::vector<Event> events_;
+  std::atomic<Instant> last_fault_change_ = Instant{};
 
   mutable std::mutex status_mutex_;
   Result<void> status_;
@@ -153,6 +155,7 @@ Recorder::Ticket Recorder::Impl::begin(const Invocation& invocation) {
   operation.workload = invocation.workload;
   operation.error = 0;
   operation.node = 0;
+  operation.label = 0;
   operation.function = invocation.function;
   operation.outcome = Outcome::kUnknown;
   operation.final = invocation.final;
@@ -175,6 +178,7 @@ Instant Recorder::Impl::end(const Ticket& ticket, const Completion& completion) 
   if (completion.value) operation.value = completion.value;
   operation.error = completion.error;
   operation.node = completion.node;
+  operation.label = completion.label;
   const std::span<const std::int64_t> payload = completion.payload.empty() ? slot.payload : completion.payload;
   shard.coder.encode(shard.ended, operation, payload, slot.written_as_begun);
   ++shard.operations;
@@ -189,6 +193,8 @@ Instant Recorder::Impl::end(const Ticket& ticket, const Completion& completion) 
 void Recorder::Impl::event(Event event) {
   if (event.at == Instant{}) event.at = now();
   const std::lock_guard lock(events_mutex_);
+  if (event.kind == EventKind::kFaultStart || event.kind == EventKind::kFaultUndo)
+    last_fault_change_ = std::max(last_fault_change_.load(), event.at);
   events_.push_back(std::move(event));
 }
 
@@ -343,6 +349,10 @@ Instant Recorder::end(const Ticket& ticket, const Completion& completion) {
 
 void Recorder::event(EventKind kind, std::string_view subject, std::string_view detail, Instant at) {
   impl_->event({at, kind, std::string(subject), std::string(detail)});
+}
+
+Instant Recorder::last_fault_change() const {
+  return impl_->last_fault_change();
 }
 
 Instant Recorder::origin() const {

@@ -51,6 +51,7 @@ struct Completion {
   std::uint16_t error = 0;                     // from Recorder::name()
   std::uint16_t node = 0;                      // from Recorder::name()
   std::span<const std::int64_t> payload = {};  // replaces the invocation's when not empty
+  std::uint16_t label = 0;                     // from Recorder::name()
 };
 
 class Recorder {
@@ -82,6 +83,9 @@ class Recorder {
 
   // `at` is the run's clock now() when left zero. Any thread.
   void event(EventKind kind, std::string_view subject, std::string_view detail, Instant at = {});
+
+  // The time of the latest kFaultStart or kFaultUndo; the zero instant without one. Any thread.
+  [[nodiscard]] Instant last_fault_change() const;
 
   // The zero of the run's clock.
   [[nodiscard]] Instant origin() const;

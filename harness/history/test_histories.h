@@ -55,7 +55,7 @@ inline History random_history(Random& random) {
       operation.intended =
           operation.start - Duration(random.chance(0.5) ? 0 : static_cast<std::int64_t>(random.below(1000)));
       operation.outcome = static_cast<Outcome>(random.below(3));
-      operation.function = static_cast<Function>(random.below(kFunctions));
+      operation.function = static_cast<Function>(random.below(static_cast<std::uint8_t>(Function::kConnect)));
       operation.key = !history.texts.empty() && random.chance(0.2) ? kTextKey + random.below(history.texts.size())
                                                                    : random.next() >> (1 + random.below(63));
       if (random.chance(0.7)) operation.value = random_value(random, history);

@@ -44,7 +44,7 @@ class HttpGetWorkload : public Workload {
 }  // namespace
 
 Reply reply_without_response(const http::CallError& error) {
-  if (!error.sent()) return {.outcome = Outcome::kFail, .error = "not sent"};
+  if (!error.sent()) return {.outcome = Outcome::kFail, .error = class_of_failed_connect(error, "not sent")};
   switch (error.kind()) {
     case ErrorKind::kTimeout:
       return {.outcome = Outcome::kUnknown, .error = "timeout"};

@@ -10,7 +10,7 @@
 namespace chamber::load {
 
 // The outcome of a call that brought no response: kFail when nothing was sent, kUnknown when something was. The class
-// of the error: "not sent", "timeout", "connection lost" or "broken response".
+// of the error: "not sent", "certificate expired", "timeout", "connection lost" or "broken response".
 [[nodiscard]] Reply reply_without_response(const http::CallError& error);
 
 // "status 503": the class of an unwanted answer. What it means for the outcome depends on the system that gave it.

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "harness/base/log.h"
+#include "harness/load/kind_progress.h"
 #include "harness/load/pacer.h"
 #include "harness/load/worker_thread.h"
 
@@ -133,7 +134,8 @@ class OpenLoop::Engine {
   std::atomic<Instant> stopped_at_ = Instant::max();
   std::atomic<Instant> last_end_ = Instant{};
   std::atomic<Instant> last_failure_ = Instant{};
-  std::atomic<std::uint32_t> failing_kinds_ = 0;  // a bit for each Function whose latest operation was not served
+  KindProgress kinds_;
+  Probes probes_{workload_, options_.probes, recorder_, numbers_};
 
   std::atomic<std::uint32_t> waiting_ = 0;  // hold a ticket whose time has not come
   std::atomic<std::uint32_t> coming_ = 0;   // were started or unparked and have no ticket yet
@@ -170,7 +172,9 @@ Result<LoadSummary> OpenLoop::Engine::run(const std::stop_token& stop) {
   const Result<void> started = made_ready_ ? Result<void>() : make_ready();
   if (started) {
     begin_now();
+    probes_.start();
     manage();
+    probes_.stop();
   }
   workers_.clear();
   LoadSummary result = summary(stopped_at_.load() != Instant::max());
@@ -346,7 +350,9 @@ std::optional<Schedule::Ticket> OpenLoop::Engine::tail_ticket() {
   const std::lock_guard lock(mutex_);
   const Duration since_begin = now() - begin_.load();
   const Duration at = std::max(tail_at_, since_begin);
-  const bool restored = begin_.load() + at - last_failure_.load() >= calm && failing_kinds_.load() == 0;
+  const Instant last_failure = std::max(last_failure_.load(), probes_.last_failure());
+  const bool restored = begin_.load() + at - last_failure >= calm && !probes_.are_failing() &&
+                        kinds_.all_work_since(recorder_ ? recorder_->last_fault_change() : Instant{});
   if (restored || at >= length() + options_.tail_most) return std::nullopt;
   // A timeout can show after the idle workers have left. Without new ones, a few hung operations would stop the load.
   closing_ = false;
@@ -377,12 +383,11 @@ void OpenLoop::Engine::perform(std::uint32_t number, const Schedule::Ticket& tic
   latency_[outcome].add(performed.end - intended, number);
   lateness_.add(performed.start - intended, number);
   advance(last_end_, performed.end);
-  const std::uint32_t kind = 1U << static_cast<std::uint32_t>(invocation.function);
+  kinds_.note(invocation.function, intended, performed.reply);
   if (!is_served(performed.reply.outcome, performed.reply.error)) {
     advance(last_failure_, performed.end);
-    failing_kinds_.fetch_or(kind);
-  } else if ((failing_kinds_.load(std::memory_order_relaxed) & kind) != 0) {
-    failing_kinds_.fetch_and(~kind);
+  } else if (invocation.function == Function::kRead) {
+    probes_.note_readable(invocation.key);
   }
 }
 

@@ -21,6 +21,7 @@
 #include "harness/base/result.h"
 #include "harness/history/recorder.h"
 #include "harness/load/histogram.h"
+#include "harness/load/probes.h"
 #include "harness/load/schedule.h"
 #include "harness/load/session.h"
 #include "harness/load/workload.h"
@@ -32,7 +33,7 @@ struct LoadOptions {
   Arrivals arrivals = Arrivals::kConstant;  //
   // While operations are not served when the last step ends, the load goes on at the slowest step's rate: an outage
   // that the load's end cuts off can't be judged. It ends when none has failed for a second and each kind of operation
-  // that failed has been served again, or after this time.
+  // has succeeded since the last fault (kind_progress.h), or after this time.
   Duration tail_most = {};
   std::uint64_t seed = 1;                                // of the arrivals and of what each operation does
   Duration operation_timeout = std::chrono::seconds(5);  // the deadline of each, from its real start
@@ -41,6 +42,7 @@ struct LoadOptions {
   std::size_t stack_bytes = std::size_t{512} * 1024;     // of each thread
   // How much longer than its steps the load lasts, at the slowest step's rate. It may grow while the load runs.
   std::function<Duration()> extension = nullptr;
+  ProbeOptions probes = {};
 };
 
 // Each ticket of the schedule ends in exactly one of ok, fail, unknown and dropped, unless the load was stopped before

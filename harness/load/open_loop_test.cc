@@ -151,12 +151,14 @@ TEST_F(OpenLoopTest, GoesOnNoLongerThanItMay) {
 }
 
 TEST_F(OpenLoopTest, EndsWithItsScheduleWhereAllAreServed) {
-  ScriptedWorkload workload([](const Invocation&, Deadline) -> Reply {
+  std::atomic<int> calls = 0;
+  ScriptedWorkload workload([&](const Invocation&, Deadline) -> Reply {
+    if (++calls <= 16) return {.outcome = Outcome::kOk};
     return {.outcome = Outcome::kFail, .error = std::string(kConflict)};
   });
   LoadOptions options = at_rate(100, milliseconds(200));
   options.tail_most = hours(1);
-  EXPECT_EQ(run(workload, options).counts.fail, 20U);
+  EXPECT_EQ(run(workload, options).counts.fail, 4U);
 }
 
 TEST_F(OpenLoopTest, PerformsAndRecordsEveryTicketAtItsTime) {

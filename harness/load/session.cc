@@ -1,6 +1,8 @@
 #include "harness/load/session.h"
 
 #include <algorithm>
+#include <deque>
+#include <numeric>
 #include <utility>
 
 #include "harness/history/begun.h"
@@ -14,7 +16,7 @@ constexpr Duration kAnswer = std::chrono::seconds(10);
 }  // namespace
 
 Session::Session(Recorder* recorder, std::string_view workload, ProcessNumbers& numbers)
-    : recorder_(recorder), numbers_(numbers), process_(numbers.next()) {
+    : recorder_(recorder), numbers_(numbers), workload_name_(workload), process_(numbers.next()) {
   if (recorder_) workload_ = recorder_->name(workload);
 }
 
@@ -31,6 +33,8 @@ Session::Performed Session::perform(Client& client, Invocation invocation, Deadl
   invocation.process = process_;
   invocation.intended = intended;
   invocation.final = final;
+  std::optional<OwnConnections::Use> own;
+  if (final) own.emplace(final_connections_);
   Performed performed;
   if (recorder_) {
     const Recorder::Ticket ticket = recorder_->begin(invocation);
@@ -41,13 +45,15 @@ Session::Performed Session::perform(Client& client, Invocation invocation, Deadl
                                             .value = reply.value,
                                             .error = number_of(reply.error),
                                             .node = number_of(reply.node),
-                                            .payload = reply.payload});
+                                            .payload = reply.payload,
+                                            .label = number_of(reply.label)});
   } else {
     performed.start = now();
     performed.reply = client.run(invocation, deadline);
     performed.end = now();
   }
   if (performed.reply.outcome == Outcome::kUnknown) process_ = numbers_.next();
+  if (final && !is_served(performed.reply.outcome, performed.reply.error)) final_connections_.close();
   return performed;
 }
 
@@ -62,25 +68,35 @@ void Session::give_up(Invocation invocation, Instant intended) {
 
 Result<void> Session::look_at_last(Client& client, const Invocation& invocation, std::string what,
                                    const std::stop_token& stop, Deadline deadline) {
-  return look(client, invocation, {.what = std::move(what), .deadline = deadline, .stop = stop}, deadline.remaining());
+  return eventually({std::move(what), deadline, stop}, [&] { return look(client, invocation, deadline); });
 }
 
 Result<void> Session::look_at_last_of_keys(Client& client, std::uint64_t keys, const std::stop_token& stop,
                                            Deadline deadline) {
-  for (std::uint64_t key = 0; key < keys; ++key) {
-    const Wait wait{.what = fmt::format("the final read of key {}", key), .deadline = deadline, .stop = stop};
-    CHAMBER_CHECK(look(client, {.function = Function::kRead, .key = key}, wait, kAnswer));
-  }
-  return {};
+  std::deque<std::uint64_t> unread(keys);
+  std::iota(unread.begin(), unread.end(), std::uint64_t{0});
+  return eventually({"the final reads", deadline, stop}, [&]() -> Result<void> {
+    while (!unread.empty()) {
+      if (stop.stop_requested()) return fail(ErrorKind::kUnavailable, "{} keys are not read yet", unread.size());
+      const std::uint64_t key = unread.front();
+      unread.pop_front();
+      Result<void> read = look(client, {.function = Function::kRead, .key = key}, deadline.within(kAnswer));
+      if (read) continue;
+      unread.push_back(key);
+      return std::move(read).context(fmt::format("the final read of key {}", key));
+    }
+    return {};
+  });
 }
 
-Result<void> Session::look(Client& client, const Invocation& invocation, const Wait& wait, Duration at_most) {
-  return eventually(wait, [&]() -> Result<void> {
-    const Deadline one = wait.deadline.within(at_most);
-    const Reply reply = perform(client, invocation, one, {}, true).reply;
-    if (reply.outcome == Outcome::kOk) return {};
-    return fail(ErrorKind::kUnavailable, "{}: {}", reply.node, reply.error);
-  });
+Result<void> Session::look(Client& client, const Invocation& invocation, Deadline deadline) {
+  const Reply reply = perform(client, invocation, deadline, {}, true).reply;
+  if (reply.outcome == Outcome::kOk) return {};
+  return fail(ErrorKind::kUnavailable, "{}: {}", reply.node, reply.error);
+}
+
+void Session::note(std::string_view text) {
+  if (recorder_) recorder_->event(EventKind::kNote, workload_name_, text);
 }
 
 }  // namespace chamber::load

@@ -12,6 +12,7 @@
 #include "harness/base/eventually.h"
 #include "harness/history/recorder.h"
 #include "harness/load/workload.h"
+#include "harness/net/own_connections.h"
 
 namespace chamber::load {
 
@@ -37,7 +38,8 @@ class Session {
   // Without a recorder (a benchmark) operations are performed and nothing is kept.
   Session(Recorder* recorder, std::string_view workload, ProcessNumbers& numbers);
 
-  // `invocation` as Client::next() made it; with `intended` zero its latency counts from its start.
+  // `invocation` as Client::next() made it; with `intended` zero its latency counts from its start. Final
+  // operations share no connection with the load, and connect again after a failure.
   Performed perform(Client& client, Invocation invocation, Deadline deadline, Instant intended = {},
                     bool final = false);
   // Records an operation that no client was free for until now, when it is given up (harness/history/begun.h).
@@ -46,16 +48,20 @@ class Session {
   // the last answer.
   Result<void> look_at_last(Client& client, const Invocation& invocation, std::string what, const std::stop_token& stop,
                             Deadline deadline);
-  // The same for reads of the keys 0 to keys - 1, one after the other; one that hangs is given up and tried again.
+  // The same for reads of the keys 0 to keys - 1, one after the other; one that fails is tried again after the others.
   Result<void> look_at_last_of_keys(Client& client, std::uint64_t keys, const std::stop_token& stop, Deadline deadline);
+  // Records a note under the name of the workload.
+  void note(std::string_view text);
   [[nodiscard]] std::uint32_t process() const { return process_; }
 
  private:
-  Result<void> look(Client& client, const Invocation& invocation, const Wait& wait, Duration at_most);
+  Result<void> look(Client& client, const Invocation& invocation, Deadline deadline);
   std::uint16_t number_of(const std::string& name);
 
   Recorder* recorder_;
   ProcessNumbers& numbers_;
+  std::string workload_name_;
+  OwnConnections final_connections_{OwnConnections::Of::kFinalReader};
   std::uint16_t workload_ = 0;
   std::uint32_t process_;
   std::map<std::string, std::uint16_t, std::less<>> names_;  // spares the recorder's lock

@@ -11,6 +11,11 @@ Invocation read_or_change(Random& random, std::uint64_t keys, double reads, Func
   return invocation;
 }
 
+std::string class_of_failed_connect(const Error& error, const char* otherwise) {
+  // OpenSSL's text for X509_V_ERR_CERT_HAS_EXPIRED.
+  return error.message().find("certificate has expired") == std::string::npos ? otherwise : kCertificateExpired;
+}
+
 Result<void> Workload::prepare(std::stop_token, Deadline) {
   return {};
 }

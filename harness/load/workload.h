@@ -27,7 +27,12 @@ struct Reply {
   std::string error = {};                  // its class, not its text: "timeout", "status 503"; "" for none
   std::string node = {};                   // what answered, "" for unknown
   std::vector<std::int64_t> payload = {};  // what was read, where one value does not do
+  std::string label = {};                  // see Operation::label
 };
+
+inline constexpr const char* kCertificateExpired = "certificate expired";
+// The error class of a connection that could not be opened: kCertificateExpired, or else `otherwise`.
+[[nodiscard]] std::string class_of_failed_connect(const Error& error, const char* otherwise);
 
 // One client: what it has open, and what it knows of earlier answers. Used by one thread at a time.
 class Client {
@@ -60,11 +65,15 @@ class Workload {
   virtual Result<void> prepare(std::stop_token stop, Deadline deadline);
   // A further client, with the numbers 0, 1, 2, …; called from several threads at once.
   [[nodiscard]] virtual Result<std::unique_ptr<Client>> client(std::uint32_t number) = 0;
+  // The client of one probe (probes.h), which runs its warm_up() on a new connection. The default is client(). Null, or
+  // a client without a warm_up(), means that the workload has no probes.
+  [[nodiscard]] virtual Result<std::unique_ptr<Client>> probe_client(std::uint32_t number) { return client(number); }
   // Enough clients connect before the load to sit out a stall of this length. The default is short, because an idle
   // connection may take one of a server's few slots.
   [[nodiscard]] virtual Duration warm_up_covers() const { return std::chrono::milliseconds(100); }
   // Once, after the load and after every fault was undone: final reads that belong to the history, through
-  // session.perform(…, true). Fails when what was left can't be read, which leaves the checks without an end.
+  // session.perform(…, true), which uses new connections. Fails when what was left can't be read, which leaves the
+  // checks without an end.
   virtual Result<void> finish(Session& session, std::stop_token stop, Deadline deadline);
 };
 

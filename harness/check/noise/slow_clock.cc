@@ -31,10 +31,12 @@ Instant SlowClock::operator()(Instant at) const {
 }
 
 void SlowClock::apply(History& history) const {
-  for (Operation& operation : history.operations) {
-    operation.intended = (*this)(operation.intended);
-    operation.start = (*this)(operation.start);
-    operation.end = (*this)(operation.end);
+  for (auto* const operations : {&history.operations, &history.probes}) {
+    for (Operation& operation : *operations) {
+      operation.intended = (*this)(operation.intended);
+      operation.start = (*this)(operation.start);
+      operation.end = (*this)(operation.end);
+    }
   }
   for (Event& event : history.events) event.at = (*this)(event.at);
   history.complete_until = (*this)(history.complete_until);

@@ -7,15 +7,15 @@
 // process   a client, 0 to 4294967295; it has one operation at a time
 // kind      invoke; then ok, fail (certainly not done) or unknown (may have been done, now or later)
 // op        read, write, cas, append, add, remove, enqueue, dequeue, transfer, txn, issue, revoke, use, delete, renew;
-//           needed in an invocation; in a completion it may stand, and must then be the same
+//           connect for a probe; needed in an invocation; in a completion it may stand, and must then be the same
 // key       a number from 0 to 2^63 - 1, or a text; 0 when left out
 // value     a number, a text or null for nothing; of a read it stands in the completion, of a write in the invocation.
 //           cas: [expected, new]. A read of a set or a list, transfer: an array. txn: an array of ["r", key, value],
 //           ["w", key, value], ["append", key, value]; in a list-append history a read's value is an array. What
 //           stands in a completion replaces what stood in the invocation, but null does so of what reads alone.
 // time_ns   on any one clock, nanoseconds since 1970 among them; a completion without it, or that is missing, never
-// came intended_ns, workload, final (invocation), node, error (completion): may stand, see operation.h A null is as
-// good as leaving a member out.
+// came intended_ns, workload, final (invocation), node, error, label (completion): may stand, see operation.h A null is
+// as good as leaving a member out.
 //
 // Beside operations: a first line {"chamber":1,"origin_ns":…,"origin_wall":…,"complete":…,"complete_until_ns":…,
 // "incomplete_reason":…,"lines":…}, which makes the times count from that origin, and events,

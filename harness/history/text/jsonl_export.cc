@@ -101,6 +101,7 @@ json completion(const History& history, const Operation& operation, const Moment
   }
   line["time_ns"] = moment.at ? json((*moment.at - history.origin).count()) : json(nullptr);
   if (operation.node != 0) line["node"] = history.name(operation.node);
+  if (operation.label != 0) line["label"] = history.name(operation.label);
   if (operation.error != 0) line["error"] = history.name(operation.error);
   return line;
 }
@@ -109,11 +110,14 @@ json completion(const History& history, const Operation& operation, const Moment
 
 Result<void> export_jsonl(const History& history, std::ostream& out) {
   const std::vector<Moment> moments = CHAMBER_TRY(timeline(history));
+  History probes;
+  probes.operations = history.probes;
+  const std::vector<Moment> probe_moments = CHAMBER_TRY(timeline(probes));
   const auto write = [&](const json& line) {
     // Bytes that are no UTF-8 (an error text of a server) become U+FFFD: JSON can't hold them.
     out << line.dump(-1, ' ', false, json::error_handler_t::replace) << '\n';
   };
-  write(header(history, history.events.size() + moments.size()));
+  write(header(history, history.events.size() + moments.size() + probe_moments.size()));
   for (const Event& event : history.events) {
     write({{"kind", "event"},
            {"event", to_string(event.kind)},
@@ -124,6 +128,10 @@ Result<void> export_jsonl(const History& history, std::ostream& out) {
   for (const Moment& moment : moments) {
     const Operation& operation = history.operations[moment.operation];
     write(moment.invocation ? invocation(history, operation) : completion(history, operation, moment));
+  }
+  for (const Moment& moment : probe_moments) {
+    const Operation& probe = history.probes[moment.operation];
+    write(moment.invocation ? invocation(history, probe) : completion(history, probe, moment));
   }
   out.flush();
   if (!out) return fail(ErrorKind::kHarness, "writing the history as JSON Lines failed");

@@ -169,7 +169,7 @@ Result<void> JsonlImporter::invocation(std::uint32_t process) {
 }
 
 Result<void> JsonlImporter::completion(std::uint32_t process, Outcome outcome) {
-  CHAMBER_CHECK(known_members({"process", "kind", "op", "key", "value", "time_ns", "node", "error"}));
+  CHAMBER_CHECK(known_members({"process", "kind", "op", "key", "value", "time_ns", "node", "error", "label"}));
   const auto begun = CHAMBER_TRY(builder_.under_way(process, object_.offset()));
   Operation& operation = builder_.operation(begun);
   operation.outcome = outcome;
@@ -190,6 +190,7 @@ Result<void> JsonlImporter::completion(std::uint32_t process, Outcome outcome) {
   }
   operation.node = builder_.name(CHAMBER_TRY(text("node", false)));
   operation.error = builder_.name(CHAMBER_TRY(text("error", false)));
+  operation.label = builder_.name(CHAMBER_TRY(text("label", false)));
   builder_.end(process);
   const bool ok = outcome == Outcome::kOk;
   const auto value = find("value", Nulls::kGiven);

@@ -5,6 +5,7 @@
 #include <mutex>
 #include <vector>
 
+#include "harness/net/own_connections.h"
 #include "harness/net/stream.h"
 
 namespace chamber::http {
@@ -55,6 +56,7 @@ struct Client::State {
   }
 
   Result<void> prepare();
+  [[nodiscard]] Result<std::shared_ptr<TlsContext>> make_tls(bool resume) const;
   Result<Connection> connect(Deadline deadline);
   // An idle connection that still stands, the one used last first.
   std::optional<Connection> take_idle();
@@ -66,30 +68,42 @@ struct Client::State {
   const Endpoint endpoint;
   const ClientOptions options;
   const std::string host;
+  const std::uint64_t pool_id = OwnConnections::new_pool_id();
   std::optional<SocketAddress> address;
   std::shared_ptr<TlsContext> tls;
   Result<void> prepared;
   std::atomic<std::uint64_t> opened = 0;
 
   std::mutex mutex;
+  std::shared_ptr<TlsContext> tls_without_resumption;
   std::vector<Connection> idle;  // the one used last at the end
 };
 
 Result<void> Client::State::prepare() {
   address = endpoint.unix_path.empty() ? CHAMBER_TRY(SocketAddress::ip(endpoint.ip, endpoint.port))
                                        : CHAMBER_TRY(SocketAddress::unix_path(endpoint.unix_path));
-  if (endpoint.tls) {
-    TlsClientOptions with_name = *endpoint.tls;
-    if (with_name.server_name.empty()) with_name.server_name = without_port(host);
-    tls = CHAMBER_TRY(TlsContext::client(with_name));
-  }
+  if (endpoint.tls) tls = CHAMBER_TRY(make_tls(endpoint.tls->resume));
   return {};
+}
+
+Result<std::shared_ptr<TlsContext>> Client::State::make_tls(bool resume) const {
+  TlsClientOptions chosen = endpoint.tls.value_or(TlsClientOptions());
+  if (chosen.server_name.empty()) chosen.server_name = without_port(host);
+  chosen.resume = resume;
+  return TlsContext::client(chosen);
 }
 
 Result<Connection> Client::State::connect(Deadline deadline) {
   Connection connection{CHAMBER_TRY(Stream::connect(*address, deadline))};
   if (tls) {
-    Result<void> secured = connection.stream.start_tls(tls, deadline);
+    std::shared_ptr<TlsContext> context = tls;
+    if (OwnConnections::of_this_thread() != nullptr) {
+      // A resumed session would not check the server's certificate.
+      const std::lock_guard lock(mutex);
+      if (!tls_without_resumption) tls_without_resumption = CHAMBER_TRY(make_tls(false));
+      context = tls_without_resumption;
+    }
+    Result<void> secured = connection.stream.start_tls(context, deadline);
     if (!secured) return tl::unexpected(secured.error().context(address->text()));
   }
   opened.fetch_add(1, std::memory_order_relaxed);
@@ -99,7 +113,10 @@ Result<Connection> Client::State::connect(Deadline deadline) {
 std::optional<Connection> Client::State::take_idle() {
   while (true) {
     std::optional<Connection> connection;
-    {
+    if (OwnConnections* const own = OwnConnections::of_this_thread()) {
+      connection = own->take<Connection>(pool_id);
+      if (!connection) return std::nullopt;
+    } else {
       const std::lock_guard lock(mutex);
       if (idle.empty()) return std::nullopt;
       connection = std::move(idle.back());
@@ -111,6 +128,10 @@ std::optional<Connection> Client::State::take_idle() {
 
 void Client::State::give_back(Connection connection) {
   connection.idle_since = now();
+  if (OwnConnections* const own = OwnConnections::of_this_thread()) {
+    own->keep(pool_id, std::move(connection));
+    return;
+  }
   const std::lock_guard lock(mutex);
   if (idle.size() < options.idle_most) idle.push_back(std::move(connection));
 }
@@ -145,6 +166,8 @@ Exchange Client::call(const Request& request, Deadline deadline) {
   wire.clear();
   const Result<void> written = append_request(request, state_->host, wire);
   if (!written) return tl::unexpected(CallError(written.error(), false));
+  if (const OwnConnections* const own = OwnConnections::of_this_thread(); own != nullptr && own->is_load_over())
+    drop_idle();
   while (std::optional<Connection> idle = state_->take_idle()) {
     if (auto outcome = state_->exchange(std::move(*idle), request, wire, deadline)) return std::move(*outcome);
   }

@@ -1,0 +1,56 @@
+#include "harness/load/probes.h"
+
+#include <future>
+#include <list>
+#include <system_error>
+
+#include "harness/base/log.h"
+
+namespace chamber::load {
+
+void Probes::start() {
+  if (options_.every == Duration::zero() || recorder_ == nullptr) return;
+  thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
+}
+
+void Probes::run(const std::stop_token& stop) {
+  constexpr unsigned kTicks = 4;  // in one interval
+  std::list<std::future<void>> under_way;
+  std::uint32_t number = 0;
+  for (unsigned tick = 0; sleep_until(now() + options_.every / kTicks, stop); ++tick) {
+    under_way.remove_if([](const auto& one) { return one.wait_for(Duration::zero()) == std::future_status::ready; });
+    const bool is_due = tick % kTicks == 0 || (has_failed_ && under_way.empty());
+    if (!is_due || under_way.size() >= options_.most_open) continue;
+    Result<std::unique_ptr<Client>> client = workload_.probe_client(number++);
+    if (!client) {
+      log::warn("load {}: no client for a probe: {}", workload_.name(), client.error().message());
+      continue;
+    }
+    std::optional<Invocation> request = *client ? (*client)->warm_up() : std::nullopt;
+    if (!request) return;
+    if (request->function == Function::kRead) request->key = key_;
+    try {
+      under_way.push_back(std::async(std::launch::async, &Probes::probe, this, std::move(*client), *request));
+    } catch (const std::system_error& error) {
+      log::warn("load {}: no thread for a probe: {}", workload_.name(), error.what());
+    }
+  }
+}
+
+void Probes::probe(std::unique_ptr<Client> client, const Invocation& request) {
+  OwnConnections connections(OwnConnections::Of::kProbe);
+  const OwnConnections::Use use(connections);
+  ++open_;
+  const Recorder::Ticket ticket = recorder_->begin(
+      {.workload = recorder_->name(workload_.name()), .function = Function::kConnect, .process = numbers_.next()});
+  const Reply reply = client->run(request, Deadline::in(options_.timeout));
+  const bool was_served = is_served(reply.outcome, reply.error);
+  const Instant end = recorder_->end(ticket, {.outcome = was_served ? Outcome::kOk : Outcome::kFail,
+                                              .error = recorder_->name(was_served ? "" : reply.error),
+                                              .node = recorder_->name(reply.node)});
+  if (!was_served) last_failure_ = end;
+  has_failed_ = !was_served;
+  --open_;
+}
+
+}  // namespace chamber::load

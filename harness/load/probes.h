@@ -1,0 +1,53 @@
+// Beside the load, a new client connects at short intervals, makes one harmless request and leaves. The load keeps its
+// connections, so it does not notice a server that accepts no new ones. Probes are recorded as Function::kConnect.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <thread>
+
+#include "harness/load/session.h"
+
+namespace chamber::load {
+
+struct ProbeOptions {
+  Duration every = {};  // a quarter of it after a refusal, to find the end of the outage; zero: no probes
+  Duration timeout = std::chrono::seconds(2);
+  std::size_t most_open = 12;  // connections, and so slots of the server, while probes hang
+};
+
+class Probes {
+ public:
+  // The workload, the recorder (may be null) and the numbers must outlive it.
+  Probes(Workload& workload, ProbeOptions options, Recorder* recorder, ProcessNumbers& numbers)
+      : workload_(workload), options_(options), recorder_(recorder), numbers_(numbers) {}
+
+  void start();
+  // Waits for the probes that are under way.
+  void stop() { thread_ = {}; }
+
+  // The following are for any thread.
+
+  // A probe that reads asks for a key that the load has just read, so that one locked key is not taken for a refusal.
+  void note_readable(std::uint64_t key) { key_.store(key, std::memory_order_relaxed); }
+  // The end of the latest probe that failed; the zero instant without one.
+  [[nodiscard]] Instant last_failure() const { return last_failure_; }
+  // Whether the latest probe failed, or several are waiting for an answer.
+  [[nodiscard]] bool are_failing() const { return has_failed_ || open_ > 1; }
+
+ private:
+  void run(const std::stop_token& stop);
+  void probe(std::unique_ptr<Client> client, const Invocation& request);
+
+  Workload& workload_;
+  const ProbeOptions options_;
+  Recorder* const recorder_;
+  ProcessNumbers& numbers_;
+  std::atomic<std::uint64_t> key_ = 0;
+  std::atomic<Instant> last_failure_ = Instant{};
+  std::atomic<bool> has_failed_ = false;
+  std::atomic<std::size_t> open_ = 0;
+  std::jthread thread_;
+};
+
+}  // namespace chamber::load
