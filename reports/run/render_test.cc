@@ -11,6 +11,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/evidence.h"
 #include "harness/history/test_files.h"
 #include "reports/run/test_runs.h"
 
@@ -90,6 +91,17 @@ TEST(Table, AVerdictAloneHasAllItsEvidence) {
   const Verdict verdict = Verdict::of({result});
   EXPECT_THAT(verdict_lines(verdict, {.evidence_lines = SIZE_MAX}), HasSubstr("the last line"));
   EXPECT_THAT(verdict_lines(verdict), AllOf(Not(HasSubstr("the last line")), HasSubstr("and 15 more")));
+}
+
+TEST(Table, CountsTheFindingsThatTheCheckLeftOutToo) {
+  for (const std::vector<std::string>& details : {std::vector<std::string>{}, {"last good read", "first denial"}}) {
+    CheckResult result = test_violation();
+    result.evidence.clear();
+    for (int i = 0; i < 48; ++i) add_finding(result, "lost: a write", details);
+    const std::string lines = verdict_lines(Verdict::of({result}));
+    EXPECT_EQ(occurrences(lines, "lost: a write"), details.empty() ? 6 : 2);
+    EXPECT_THAT(lines, HasSubstr(details.empty() ? "and 42 more" : "and 46 more"));
+  }
 }
 
 TEST(Html, VerdictComesFirstThenChecksThenCharts) {

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "harness/base/utf8.h"
+#include "harness/check/evidence.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
@@ -79,13 +80,8 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   out += writer.wrapped(result.summary, kIndent);
   if (!enforced) out += writer.wrapped("Reason: " + result.not_enforced, kIndent);
   if (result.judgement == Judgement::kPass) return out;
-  const std::size_t lines = std::min(result.evidence.size(), writer.evidence_lines());
-  for (std::size_t i = 0; i < lines; ++i) {
-    out += writer.wrapped("– " + result.evidence[i], kIndent);
-  }
-  if (result.evidence.size() > lines) {
-    out += writer.wrapped(fmt::format("– and {} more", result.evidence.size() - lines), kIndent);
-  }
+  for (const std::string& line : shortened_evidence(result.evidence, writer.evidence_lines()))
+    out += writer.wrapped("– " + line, kIndent);
   return out;
 }
 

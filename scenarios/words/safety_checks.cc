@@ -8,8 +8,10 @@
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/safety/staleness.h"
 #include "harness/check/safety/valid_reads.h"
+#include "harness/check/transactions/balances.h"
 #include "harness/check/transactions/bank.h"
 #include "harness/check/transactions/transactions.h"
+#include "harness/check/windows.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -30,14 +32,45 @@ Limits limits_of(const CheckRequest& request) {
   return {.time = *request.plan.timeouts.check, .stop = request.stop};
 }
 
-Checks linearizable(const CheckRequest& request) {
-  return one<LinearizableOptions>(request.name(), check_linearizable,
-                                  {.workload = request.subject(), .limits = limits_of(request)});
+Result<WorkloadModel> judged_model(const CheckRequest& request) {
+  const WorkloadSpec* const workload = standard_vocabulary().workload(*CHAMBER_TRY(request.load())->workload);
+  return workload == nullptr ? WorkloadModel() : workload->model;
 }
 
+Checks balances(const CheckRequest& request, const WorkloadModel& model, bool every_read) {
+  const auto accounts = CHAMBER_TRY(CHAMBER_TRY(request.load())->parameters.get<std::int64_t>("accounts"));
+  return one<BalancesOptions>(
+      request.name(), check_balances,
+      {request.subject(), opening_balances(static_cast<std::size_t>(accounts), model.moved_in_trial), every_read,
+       limits_of(request)});
+}
+
+Checks linearizable(const CheckRequest& request) {
+  return one<LinearizableOptions>(
+      request.name(), check_linearizable,
+      {.workload = request.subject(), .limits = limits_of(request), .accounts_for_writes = true});
+}
+
+// The invariant judges the final state, and leaves the other reads to their own invariants. A scenario that lists the
+// check also asks for the writes that were overwritten.
 Checks no_lost_acks(const CheckRequest& request) {
-  return one<NoLostAcksOptions>(request.name(), check_no_lost_acks,
-                                {.workload = request.subject(), .every_read = true});
+  const WorkloadModel model = CHAMBER_TRY(judged_model(request));
+  if (model.data == Data::kAccounts) return balances(request, model, false);
+  const bool is_listed = std::ranges::any_of(request.plan.checks, [&](const CheckEntry& listed) {
+    return listed.kind == request.entry.kind && *listed.subject == request.subject();
+  });
+  const bool are_reads_fresh =
+      !model.lags && !model.not_guaranteed.contains("linearizable") && !model.not_guaranteed.contains("no_stale_reads");
+  const NoLostAcksOptions options{
+      .workload = request.subject(), .every_read = is_listed && are_reads_fresh, .needs_most_verified = is_listed};
+  std::vector<Check> checks = CHAMBER_TRY(one(request.name(), check_no_lost_acks, options));
+  if (model.lags && !is_listed) {
+    // Up to version 0.5.0 such a workload tried no final reads.
+    checks.front().applies = [workload = request.subject()](const History& history) {
+      return std::ranges::any_of(operations_of(history, workload), &Operation::final);
+    };
+  }
+  return checks;
 }
 
 Checks valid_reads(const CheckRequest& request) {
@@ -45,6 +78,8 @@ Checks valid_reads(const CheckRequest& request) {
 }
 
 Checks no_stale_reads(const CheckRequest& request) {
+  const WorkloadModel model = CHAMBER_TRY(judged_model(request));
+  if (model.data == Data::kAccounts) return balances(request, model, true);
   return one<std::string>(request.name(), check_no_stale_reads, request.subject());
 }
 
@@ -52,8 +87,7 @@ Checks isolation(const CheckRequest& request) {
   const std::string text = CHAMBER_TRY(request.entry.parameters.get<std::string>("level"));
   const auto level = isolation_from(text);
   if (!level) return fail(ErrorKind::kHarness, "no check knows the level {}", text);
-  const WorkloadSpec* const workload = standard_vocabulary().workload(*CHAMBER_TRY(request.load())->workload);
-  const bool lists = workload == nullptr || workload->model.data != Data::kRegisterTransactions;
+  const bool lists = CHAMBER_TRY(judged_model(request)).data != Data::kRegisterTransactions;
   return one<TransactionOptions>(request.name() + " " + text, lists ? check_list_append : check_rw_register,
                                  {.workload = request.subject(), .level = *level, .limits = limits_of(request)});
 }

@@ -7,11 +7,13 @@
 #include <optional>
 #include <utility>
 
+#include "harness/check/evidence.h"
 #include "harness/check/linearizability/counterexample.h"
 #include "harness/check/linearizability/key_search.h"
 #include "harness/check/linearizability/model_judges.h"
 #include "harness/check/linearizability/multi_register_model.h"
 #include "harness/check/safety/failed_but_seen.h"
+#include "harness/check/safety/write_fates.h"
 
 namespace chamber {
 namespace {
@@ -125,6 +127,24 @@ void explain(const History& history, const ModelParts& parts, const Partition& p
   result.drawing = draw(history, example.operations, example.longest);
 }
 
+// The smallest conflict can be an early write and a late read, which does not say when the value vanished.
+void add_time_of_loss(const History& history, const KeyRecord& record, CheckResult& result) {
+  const std::vector<WriteFate> fates = write_fates(record, true);
+  const auto lost = std::ranges::find(fates, Fate::kLost, &WriteFate::fate);
+  if (lost == fates.end()) return;
+  add_finding(result, "lost: " + history.describe(*lost->write),
+              when_vanished(history, record, *lost->write, *lost->missed_by), SIZE_MAX);
+}
+
+void require_final_reads(const History& history, const std::string& workload, CheckResult& result) {
+  std::map<std::uint64_t, KeyRecord> unread = records_by_key(history, workload);
+  std::erase_if(unread, [](const auto& entry) { return !entry.second.lacks_final_read(); });
+  if (unread.empty()) return;
+  result.judgement = Judgement::kInconclusive;
+  result.summary += fmt::format("; the last writes are not verified: no final read of {} keys, the first {}",
+                                unread.size(), history.key_text(unread.begin()->first));
+}
+
 }  // namespace
 
 std::string_view to_string(Model model) {
@@ -181,6 +201,8 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
       Limits limits = options.limits;
       limits.time = options.explanation;
       explain(history, parts, partition, limits, found.steps, result);
+      if (options.accounts_for_writes)
+        add_time_of_loss(history, records_by_key(history, options.workload)[partition.key], result);
     }
   } else if (found.gave_up) {
     result.summary =
@@ -189,6 +211,7 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
     result.judgement = Judgement::kPass;
     result.summary =
         fmt::format("{} operations on {} keys are linearizable", result.operations, partitions.partitions.size());
+    if (options.accounts_for_writes) require_final_reads(history, options.workload, result);
   }
   result.took = now() - started;
   return result;

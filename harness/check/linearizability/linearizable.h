@@ -36,6 +36,9 @@ struct LinearizableOptions {
   // The most that a fail takes beyond the verdict, to find the fewest operations that show it; it gives up far earlier
   // where that is hard. Whatever it finds, and whatever limits it reaches, the verdict stands.
   Duration explanation = std::chrono::seconds(5);
+  // For registers with final reads. A written key without one makes a pass inconclusive, and the evidence of a lost
+  // write says when it vanished.
+  bool accounts_for_writes = false;
 };
 
 // pass: every key has an order. fail: a key has none; the shortest prefix of its history that has none and the

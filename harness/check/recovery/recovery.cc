@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/check/evidence.h"
 #include "harness/check/recovery/recovery_of_kind.h"
 #include "harness/check/windows.h"
 
@@ -90,9 +91,8 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     back = !is_bad(count(history, widened(after, own, options.slice), options.slower_than), options.share);
     if (back || is_good) continue;
     observed = from + options.slice;
-    if (result.evidence.size() == kMostEvidence) continue;
-    result.evidence.push_back(fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}",
-                                          human(from), slice.failed, slice.all, slice.slow, human(slice.longest)));
+    add_finding(result, fmt::format("{} after it: {} of {} failed, {} were slow, the longest took {}", human(from),
+                                    slice.failed, slice.all, slice.slow, human(slice.longest)));
   }
   auto kinds = by_kind(all);
   if (kinds.size() == 1) kinds.clear();  // the slices have judged it

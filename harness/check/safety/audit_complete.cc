@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/check/evidence.h"
 #include "harness/check/windows.h"
 #include "harness/history/begun.h"
 
@@ -84,7 +85,7 @@ class AuditComplete {
 
   void note(std::uint64_t& counter, std::string line) {
     ++counter;
-    if (result_.evidence.size() < kMostEvidence) result_.evidence.push_back(std::move(line));
+    add_finding(result_, std::move(line));
   }
 
   void conclude() {

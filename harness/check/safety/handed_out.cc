@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/check/enough_seen.h"
+#include "harness/check/evidence.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -104,7 +105,7 @@ class HandedOut {
 
   void evidence(std::uint64_t& counter, std::string line) {
     ++counter;
-    if (result_.evidence.size() < kMostEvidence) result_.evidence.push_back(std::move(line));
+    add_finding(result_, std::move(line));
   }
 
   void conclude() {

@@ -3,10 +3,88 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "harness/check/windows.h"
+#include "harness/history/transaction.h"
 
 namespace chamber {
+namespace {
+
+void add_steps(const History& history, const Operation& transaction, History& steps) {
+  std::set<std::uint64_t> written;
+  TransactionReader reader(history.payload_of(transaction));
+  for (auto step = reader.next(); step; step = reader.next()) {
+    Operation operation = transaction;
+    operation.key = step->key;
+    operation.payload_size = 0;
+    const bool reads = step->kind == MicroOp::Kind::kRead || step->kind == MicroOp::Kind::kReadList;
+    // A read of the transaction's own write says nothing about other transactions.
+    if (!step->known || (step->kind == MicroOp::Kind::kRead && written.contains(step->key))) continue;
+    if (reads) {
+      operation.function = Function::kRead;
+    } else {
+      operation.function = step->kind == MicroOp::Kind::kAppend ? Function::kAppend : Function::kWrite;
+      written.insert(step->key);
+    }
+    if (step->kind == MicroOp::Kind::kReadList) {
+      steps.set_payload(operation, step->values);
+    } else if (!step->values.empty()) {
+      operation.value = step->values.front();
+    }
+    steps.operations.push_back(operation);
+  }
+}
+
+}  // namespace
+
+bool KeyRecord::lacks_final_read() const {
+  bool written = false;
+  Instant acknowledged = Instant::min();
+  for (const auto* changes : {&elements, &writes}) {
+    for (const Operation* change : *changes) {
+      written = written || change->outcome != Outcome::kFail;
+      if (change->outcome == Outcome::kOk) acknowledged = std::max(acknowledged, change->end);
+    }
+  }
+  return written &&
+         std::ranges::none_of(reads, [&](const Operation* read) { return read->final && read->start >= acknowledged; });
+}
+
+std::optional<History> transaction_steps(const History& history, std::string_view workload) {
+  History steps;
+  for (const Operation* operation : operations_of(history, workload)) {
+    if (operation->function == Function::kTxn) add_steps(history, *operation, steps);
+  }
+  if (steps.operations.empty()) return std::nullopt;
+  steps.names = history.names;
+  steps.texts = history.texts;
+  steps.origin = history.origin;
+  return steps;
+}
+
+std::vector<std::string> when_vanished(const History& history, const KeyRecord& record, const Operation& write,
+                                       const Operation& missed_by) {
+  const auto instead = missed_by.function == Function::kCas ? missed_by.expected : missed_by.value;
+  const auto is_good = [&](const Operation& read) {
+    return record.holds_list() ? std::ranges::count(elements_of(history, read), write.value) > 0
+                               : read.value != instead;
+  };
+  const Operation* good = nullptr;
+  for (const Operation* read : record.reads) {
+    if (read->start > write.end && read->start < missed_by.start && is_good(*read)) good = read;
+  }
+  const Operation* denial = &missed_by;
+  for (const auto* reads : {&record.reads, &record.denials}) {
+    const auto next =
+        std::ranges::upper_bound(*reads, good == nullptr ? write.end : good->start, {}, &Operation::start);
+    if (next != reads->end() && (*next)->start < denial->start) denial = *next;
+  }
+  std::vector<std::string> lines;
+  if (good != nullptr) lines.push_back("last good read: " + history.describe(*good));
+  lines.push_back("first denial: " + history.describe(*denial));
+  return lines;
+}
 
 std::map<std::uint64_t, KeyRecord> records_by_key(const History& history, std::string_view workload) {
   std::map<std::uint64_t, KeyRecord> records;
@@ -28,6 +106,7 @@ std::map<std::uint64_t, KeyRecord> records_by_key(const History& history, std::s
         break;
       case Function::kRead:
         if (operation->outcome == Outcome::kOk) records[operation->key].reads.push_back(operation);
+        if (history.name(operation->error) == kDeniedObject) records[operation->key].denials.push_back(operation);
         break;
       default:
         break;

@@ -12,18 +12,33 @@
 
 namespace chamber {
 
+// The error class of a read that was told that an acknowledged object does not exist.
+inline constexpr std::string_view kDeniedObject = "denied object";
+
 // Operations on one key, by start.
 struct KeyRecord {
   std::vector<const Operation*> elements;  // append, add, enqueue: of every outcome
   std::vector<const Operation*> writes;    // write, cas, delete: of every outcome
   std::vector<const Operation*> removals;  // remove, dequeue: of every outcome
   std::vector<const Operation*> reads;     // that are ok
+  std::vector<const Operation*> denials;   // reads that failed with kDeniedObject
   std::vector<const Operation*> nameless;  // append, add, enqueue of what has no value
   [[nodiscard]] bool holds_list() const { return !elements.empty() || !removals.empty(); }
+  // It may have been changed, and no final read began after its last acknowledged change.
+  [[nodiscard]] bool lacks_final_read() const;
 };
 
 // Of one workload, "" for all.
 [[nodiscard]] std::map<std::uint64_t, KeyRecord> records_by_key(const History& history, std::string_view workload);
+
+// The workload's transactions, with each step as an operation that has the times and the outcome of its transaction.
+// Nothing if it has no transactions.
+[[nodiscard]] std::optional<History> transaction_steps(const History& history, std::string_view workload);
+
+// Evidence of when a write vanished that `missed_by` does not show: the last good read, if there is one, and the first
+// denial.
+[[nodiscard]] std::vector<std::string> when_vanished(const History& history, const KeyRecord& record,
+                                                     const Operation& write, const Operation& missed_by);
 
 // Why what a key's reads show tells nothing of what was lost: elements are removed, or it is not known which were
 // added.

@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
 
 namespace chamber {
@@ -87,10 +88,9 @@ class MonotonicReads {
 
   void wrong(const std::string& what, const Operation& before, const Operation& after) {
     constexpr std::uint64_t kMostExamples = 5;
-    if (wrong_++ >= kMostExamples) return;
-    result_.evidence.push_back(fmt::format("process {} {}:", after.process, what));
-    result_.evidence.push_back(history_.describe(before));
-    result_.evidence.push_back(history_.describe(after));
+    ++wrong_;
+    add_finding(result_, fmt::format("process {} {}:", after.process, what),
+                {history_.describe(before), history_.describe(after)}, kMostExamples);
   }
 
   const History& history_;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/check/enough_seen.h"
+#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
 #include "harness/check/safety/write_fates.h"
 
@@ -39,22 +40,18 @@ class LostAcks {
  private:
   void judge_key(std::uint64_t number, const KeyRecord& record) {
     if (unjudged_.empty()) unjudged_ = why_unjudged(history_, number, record).value_or("");
-    bool written = false;
-    Instant last_acknowledged;
-    for (const auto* operations : {&record.elements, &record.writes}) {
-      for (const Operation* operation : *operations) {
-        written = written || operation->outcome != Outcome::kFail;
-        if (operation->outcome != Outcome::kOk) continue;
-        ++result_.operations;
-        last_acknowledged = std::max(last_acknowledged, operation->end);
-      }
-    }
-    const bool left = std::any_of(record.reads.begin(), record.reads.end(), [&](const Operation* read) {
-      return read->final && read->start >= last_acknowledged;
-    });
-    if (written && !left) unread_.push_back(number);
+    std::uint64_t acknowledged = 0;
+    for (const auto* changes : {&record.elements, &record.writes})
+      acknowledged += static_cast<std::uint64_t>(std::ranges::count(*changes, Outcome::kOk, &Operation::outcome));
+    result_.operations += acknowledged;
+    const std::uint64_t looked_for_before = looked_for_;
     if (!record.elements.empty()) judge_elements(record);
     if (!record.writes.empty()) judge_writes(record);
+    if (record.lacks_final_read()) {
+      unread_.push_back(number);
+    } else if (!record.holds_list()) {
+      overwritten_ += acknowledged - (looked_for_ - looked_for_before);
+    }
   }
 
   // What the last reads of a key show of its elements.
@@ -87,8 +84,8 @@ class LostAcks {
       if (operation->outcome != Outcome::kOk) continue;
       const bool looked_for = shown.last != nullptr && operation->end <= shown.last->start;
       // Where elements are removed, one that is not there may be gone rightly.
-      if (looked_for && (there || record.removals.empty())) ++looked_for_;
-      if (looked_for && !there && record.removals.empty()) note(lost_, "lost", *operation);
+      if (looked_for && (there ? shown.last->final : record.removals.empty())) ++looked_for_;
+      if (looked_for && !there && record.removals.empty()) note_lost(record, *operation, *shown.last);
     }
     judge_shown(record);
   }
@@ -120,8 +117,8 @@ class LostAcks {
       const auto tried = tries.find(value);
       if (tried == tries.end()) {
         ++invented_;
-        evidence(fmt::format("invented: {} is in a final read of key {}, but was never written",
-                             history_.value_text(value), history_.key_text(any->key)));
+        add_finding(result_, fmt::format("invented: {} is in a final read of key {}, but was never written",
+                                         history_.value_text(value), history_.key_text(any->key)));
       } else if (tried->second.possible == 0) {
         note(invented_, "present although it failed", *tried->second.last);
       } else if (options_.duplicates_fail && count > tried->second.possible) {
@@ -133,10 +130,7 @@ class LostAcks {
   void judge_writes(const KeyRecord& record) {
     for (const WriteFate& fate : write_fates(record, options_.every_read)) {
       looked_for_ += fate.fate == Fate::kNeverRead ? 0 : 1;
-      if (fate.fate == Fate::kLost) {
-        note(lost_, "lost", *fate.write);
-        evidence("  missing from " + history_.describe(*fate.missed_by));
-      }
+      if (fate.fate == Fate::kLost) note_lost(record, *fate.write, *fate.missed_by);
       if (fate.fate != Fate::kStale) continue;
       ++missing_;
       if (longest_missing_.write == nullptr || fate.missing > longest_missing_.missing) longest_missing_ = fate;
@@ -156,25 +150,29 @@ class LostAcks {
 
   void note(std::uint64_t& counter, std::string_view what, const Operation& operation) {
     ++counter;
-    evidence(fmt::format("{}: {}", what, history_.describe(operation)));
+    add_finding(result_, fmt::format("{}: {}", what, history_.describe(operation)));
   }
-  void evidence(std::string line) {
-    if (result_.evidence.size() < kMostEvidence) result_.evidence.push_back(std::move(line));
+  void note_lost(const KeyRecord& record, const Operation& write, const Operation& missed_by) {
+    std::vector<std::string> details;
+    if (lost_++ < kMostEvidence) details = when_vanished(history_, record, write, missed_by);
+    // An element that no read ever showed needs no more than its line.
+    if (record.holds_list() && details.size() == 1) details.clear();
+    add_finding(result_, "lost: " + history_.describe(write), details);
   }
 
   void conclude() {
     const std::uint64_t wrong = lost_ + invented_ + duplicated_;
-    const std::uint64_t replaced = result_.operations - looked_for_;
+    const std::uint64_t unverified = result_.operations - looked_for_ - overwritten_;
     result_.summary = fmt::format(
         "{} writes acknowledged, {} verified: {} lost, {} invented, {} duplicated; {} with an unknown outcome were "
         "applied",
         result_.operations, looked_for_, lost_, invented_, duplicated_, recovered_);
-    if (replaced > 0) result_.summary += fmt::format("; {} were overwritten before any read", replaced);
-    if (wrong > kMostEvidence) result_.evidence.push_back(fmt::format("… {} in all", wrong));
+    if (overwritten_ > 0) result_.summary += fmt::format("; {} were overwritten before any read", overwritten_);
+    if (unverified > 0) result_.summary += fmt::format("; {} are not verified", unverified);
     tell_missing();
     if (wrong > 0) {
       result_.judgement = Judgement::kFail;
-    } else if (seen_too_little(looked_for_, result_.operations)) {
+    } else if (options_.needs_most_verified && seen_too_little(looked_for_, result_.operations)) {
       result_.summary += kSeenTooLittle;
     } else if (unread_.empty() && unjudged_.empty()) {
       result_.judgement = Judgement::kPass;
@@ -190,8 +188,8 @@ class LostAcks {
     if (missing_ == 0) return;
     result_.summary +=
         fmt::format("; {} were stored but invisible for up to {}", missing_, human(longest_missing_.missing));
-    evidence("stored but not visible: " + history_.describe(*longest_missing_.write));
-    evidence("  by " + history_.describe(*longest_missing_.missed_by));
+    add_finding(result_, "stored but not visible: " + history_.describe(*longest_missing_.write),
+                {"by " + history_.describe(*longest_missing_.missed_by)});
   }
 
   const History& history_;
@@ -199,6 +197,7 @@ class LostAcks {
   std::vector<std::uint64_t> unread_;  // keys that were written to
   std::string unjudged_;               // why what some key's reads show tells nothing
   std::uint64_t looked_for_ = 0;
+  std::uint64_t overwritten_ = 0;
   std::uint64_t lost_ = 0;
   std::uint64_t invented_ = 0;
   std::uint64_t duplicated_ = 0;
@@ -211,7 +210,8 @@ class LostAcks {
 }  // namespace
 
 CheckResult check_no_lost_acks(const History& history, const NoLostAcksOptions& options) {
-  return LostAcks(history, options).judge();
+  const std::optional<History> steps = transaction_steps(history, options.workload);
+  return LostAcks(steps ? *steps : history, options).judge();
 }
 
 }  // namespace chamber

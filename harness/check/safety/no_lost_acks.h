@@ -9,6 +9,7 @@
 //   wrote.
 // An operation was looked for when a read that began after it was acknowledged tells of it. What was replaced before
 // anybody looked may have been lost: it is counted and told, and does not pass as found.
+// Transactions are judged by their steps.
 #pragma once
 
 #include <cstdint>
@@ -26,6 +27,7 @@ struct NoLostAcksOptions {
   // The system promises that each read shows what was acknowledged before it. Then every one proves what is lost;
   // otherwise (reads from standbys, say) those with Operation::final alone.
   bool every_read = false;
+  bool needs_most_verified = true;  // false: the final state is enough, however much was overwritten unread
 };
 
 // fail names each lost, duplicated or invented element or value with its operation. inconclusive: no more than half of

@@ -8,6 +8,7 @@
 #include <unordered_set>
 
 #include "harness/check/enough_seen.h"
+#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
 
 namespace chamber {
@@ -195,7 +196,6 @@ class SetFull {
     if (slowest_add_ != nullptr) {
       result_.evidence.push_back(fmt::format("the slowest to become visible: {}", history_.describe(*slowest_add_)));
     }
-    if (wrong_ > kMostLines) result_.evidence.push_back(fmt::format("… {} in all", wrong_));
     bool in_time = true;
     if (options_.visible_within) {
       result_.budget =
@@ -211,9 +211,9 @@ class SetFull {
     }
   }
 
-  static constexpr std::uint64_t kMostLines = 15;
   void wrong(std::string line) {
-    if (wrong_++ < kMostLines) result_.evidence.push_back(std::move(line));
+    ++wrong_;
+    add_finding(result_, std::move(line));
   }
 
   const History& history_;

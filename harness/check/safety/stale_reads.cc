@@ -3,38 +3,59 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
+#include <map>
+#include <unordered_map>
 
+#include "harness/check/evidence.h"
 #include "harness/check/safety/staleness.h"
 #include "harness/check/windows.h"
-#include "harness/history/transaction.h"
 
 namespace chamber {
 namespace {
 
-void add_steps(const History& history, const Operation& transaction, History& steps) {
-  std::set<std::uint64_t> written;
-  TransactionReader reader(history.payload_of(transaction));
-  for (auto step = reader.next(); step; step = reader.next()) {
-    Operation operation = transaction;
-    operation.key = step->key;
-    operation.payload_size = 0;
-    const bool reads = step->kind == MicroOp::Kind::kRead || step->kind == MicroOp::Kind::kReadList;
-    // A read of the transaction's own write says nothing about other transactions.
-    if (!step->known || (step->kind == MicroOp::Kind::kRead && written.contains(step->key))) continue;
-    if (reads) {
-      operation.function = Function::kRead;
-    } else {
-      operation.function = step->kind == MicroOp::Kind::kAppend ? Function::kAppend : Function::kWrite;
-      written.insert(step->key);
+// The read that first showed each change. The steps of one transaction share their process and start, so that seeing
+// one of them proves all.
+using FirstSeen = std::map<std::pair<std::uint32_t, Instant>, const Operation*>;
+
+void note_first_seen(const History& history, const KeyRecord& record, FirstSeen& first_seen) {
+  std::unordered_map<std::int64_t, const Operation*> changes;
+  for (const Operation* change : record.elements) changes[*change->value] = change;
+  for (const Operation* read : record.reads) {
+    for (const std::int64_t value : history.payload_of(*read)) {
+      const auto found = changes.find(value);
+      if (found == changes.end()) continue;
+      const Operation& change = *found->second;
+      if (change.outcome == Outcome::kFail || (change.outcome == Outcome::kOk && change.end <= read->end)) continue;
+      const Operation*& first = first_seen[{change.process, change.start}];
+      if (first == nullptr || read->end < first->end) first = read;
     }
-    if (step->kind == MicroOp::Kind::kReadList) {
-      steps.set_payload(operation, step->values);
-    } else if (!step->values.empty()) {
-      operation.value = step->values.front();
-    }
-    steps.operations.push_back(operation);
   }
+}
+
+// A change without an acknowledgement has taken effect once a read shows it.
+void judge_seen_elements(const History& history, const std::string& workload, CheckResult& result) {
+  const std::map<std::uint64_t, KeyRecord> records = records_by_key(history, workload);
+  FirstSeen first_seen;
+  for (const auto& [key, record] : records) note_first_seen(history, record, first_seen);
+  std::uint64_t vanished = 0;
+  for (const auto& [key, record] : records) {
+    for (const Operation* change : record.elements) {
+      const auto seen = first_seen.find({change->process, change->start});
+      if (seen == first_seen.end() || !record.removals.empty()) continue;
+      const Instant until = change->outcome == Outcome::kOk ? change->end : kNever;
+      const auto missed = std::ranges::find_if(record.reads, [&](const Operation* read) {
+        return read->start > seen->second->end && read->start <= until &&
+               std::ranges::count(history.payload_of(*read), *change->value) == 0;
+      });
+      if (missed == record.reads.end()) continue;
+      ++vanished;
+      add_finding(result, "seen and then missing: " + history.describe(*change),
+                  {"seen by " + history.describe(*seen->second), "missing from " + history.describe(**missed)});
+    }
+  }
+  if (vanished == 0) return;
+  result.judgement = Judgement::kFail;
+  result.summary += fmt::format("; {} writes were seen by one read and missing from a later one", vanished);
 }
 
 void judge_denied_objects(const History& history, const std::string& workload, CheckResult& result) {
@@ -51,22 +72,10 @@ void judge_denied_objects(const History& history, const std::string& workload, C
 }  // namespace
 
 CheckResult check_no_stale_reads(const History& history, const std::string& workload) {
-  const std::vector<const Operation*> operations = operations_of(history, workload);
-  const auto is_transaction = [](const Operation* operation) { return operation->function == Function::kTxn; };
-  const StalenessOptions fresh{.workload = workload, .at_most = Duration::zero()};
-  CheckResult result;
-  if (std::ranges::none_of(operations, is_transaction)) {
-    result = check_staleness(history, fresh);
-  } else {
-    History steps;
-    steps.names = history.names;
-    steps.texts = history.texts;
-    steps.origin = history.origin;
-    for (const Operation* operation : operations) {
-      if (is_transaction(operation)) add_steps(history, *operation, steps);
-    }
-    result = check_staleness(steps, fresh);
-  }
+  const std::optional<History> steps = transaction_steps(history, workload);
+  const History& judged = steps ? *steps : history;
+  CheckResult result = check_staleness(judged, {.workload = workload, .at_most = Duration::zero()});
+  judge_seen_elements(judged, workload, result);
   judge_denied_objects(history, workload, result);
   result.check = "no_stale_reads " + workload;
   result.budget.reset();  // zero is no time budget that a scenario could raise

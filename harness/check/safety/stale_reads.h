@@ -3,18 +3,15 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
+#include "harness/check/safety/key_record.h"
 #include "harness/check/verdict.h"
 #include "harness/history/history.h"
 
 namespace chamber {
 
-// The error class of a read that was told that an acknowledged object does not exist.
-inline constexpr std::string_view kDeniedObject = "denied object";
-
-// check_staleness() with a limit of zero. A denied object fails it too, unless a fault was on in the 20 s before. Each
-// step of a transaction counts as an operation with the times and the outcome of the transaction.
+// check_staleness() with a limit of zero. It also fails on an element that an earlier read showed and a later one
+// lacks, and on a denied object, unless a fault was on in the 20 s before. Transactions are judged by their steps.
 [[nodiscard]] CheckResult check_no_stale_reads(const History& history, const std::string& workload);
 
 }  // namespace chamber

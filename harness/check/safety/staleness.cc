@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "harness/check/evidence.h"
 #include "harness/check/noise/slow_clock.h"
 #include "harness/check/safety/key_record.h"
 #include "harness/check/windows.h"
@@ -131,9 +132,9 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
       fmt::format("{} of {} reads missed an acknowledged write; the oldest by {}, p99 {}; {} could be too old",
                   stale.size(), reads, human(oldest), human(p99), result.operations);
   constexpr std::size_t kMostExamples = 3;
-  for (std::size_t i = 0; i < std::min(kMostExamples, stale.size()); ++i) {
-    result.evidence.push_back(fmt::format("{} old: {}", human(stale[i].age()), history.describe(*stale[i].read)));
-    result.evidence.push_back(fmt::format("missed: {}", history.describe(*stale[i].missed)));
+  for (const StaleRead& one : stale) {
+    add_finding(result, fmt::format("{} old: {}", human(one.age()), history.describe(*one.read)),
+                {"missed: " + history.describe(*one.missed)}, kMostExamples);
   }
   result.judgement = Judgement::kPass;
   if (!options.at_most) return result;

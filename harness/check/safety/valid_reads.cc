@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
 #include "harness/check/windows.h"
 
@@ -59,26 +60,37 @@ class ReadValidation {
     struct Element {
       const Operation* append = nullptr;
       const Operation* last_shown_by = nullptr;
+      std::size_t last_place = 0;  // in that read
     };
     std::unordered_map<std::int64_t, Element> elements;
     for (const Operation* append : record.elements) {
       if (append->outcome != Outcome::kFail) elements[*append->value] = {append, nullptr};
     }
     for (const Operation* read : record.reads) {
-      Instant latest_start = Instant::min();  // of the appends of the elements so far
+      Instant latest_start = Instant::min();                      // of the appends of the elements so far
+      std::unordered_map<const Operation*, std::size_t> reached;  // their last place in each earlier read
+      std::size_t place = 0;
       for (const std::int64_t value : elements_of(history_, *read)) {
         const auto found = elements.find(value);
         if (found == elements.end() || found->second.append->start > read->end) {
           reject(not_written(value), *read);
           break;
         }
-        if (std::exchange(found->second.last_shown_by, read) == read) {
+        const Operation* const earlier = std::exchange(found->second.last_shown_by, read);
+        const std::size_t earlier_place = std::exchange(found->second.last_place, place++);
+        if (earlier == read) {
           reject(fmt::format("{} appears twice", history_.value_text(value)), *read);
           break;
         }
         const Operation& append = *found->second.append;
         if (append.function == Function::kAppend && append.outcome == Outcome::kOk && append.end < latest_start) {
           reject(fmt::format("{} comes after an element that was appended later", history_.value_text(value)), *read);
+          break;
+        }
+        if (append.function == Function::kAppend && std::exchange(reached[earlier], earlier_place) > earlier_place) {
+          reject(fmt::format("{} has changed places since the read at {}", history_.value_text(value),
+                             history_.when(earlier->start)),
+                 *read);
           break;
         }
         latest_start = std::max(latest_start, append.start);
@@ -91,7 +103,8 @@ class ReadValidation {
   }
 
   void reject(const std::string& why, const Operation& read) {
-    if (invalid_++ < kMostEvidence) result_.evidence.push_back(fmt::format("{}: {}", why, history_.describe(read)));
+    ++invalid_;
+    add_finding(result_, fmt::format("{}: {}", why, history_.describe(read)));
   }
 
   const History& history_;
@@ -102,7 +115,8 @@ class ReadValidation {
 }  // namespace
 
 CheckResult check_valid_reads(const History& history, const std::string& workload) {
-  return ReadValidation(history).judge(workload);
+  const std::optional<History> steps = transaction_steps(history, workload);
+  return ReadValidation(steps ? *steps : history).judge(workload);
 }
 
 }  // namespace chamber

@@ -15,7 +15,8 @@ inline constexpr std::string_view kTornObject = "torn object";
 inline constexpr std::string_view kNoNumber = "no number";
 
 // fail: a read is corrupt (see above); it shows a value that was not written under its key, whose write failed, or
-// whose write began later; a list has an element twice, or before one that was acknowledged before its append began.
+// whose write began later; a list has an element twice, or before one that was acknowledged before its append began;
+// two reads order a list differently. Transactions are judged by their steps.
 // inconclusive: nothing was read.
 [[nodiscard]] CheckResult check_valid_reads(const History& history, const std::string& workload);
 

@@ -6,6 +6,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "harness/check/evidence.h"
+
 namespace chamber {
 namespace {
 
@@ -130,12 +132,11 @@ class RoundJudge {
     result.summary = std::move(summary);
     result.operations = select([&](const auto& round) { return counts(round); }).size();
     for (const RecordedRound* round : shown) {
-      if (result.evidence.size() >= kMostEvidence) break;
       const Window* const fault = fault_during(*round);
-      result.evidence.push_back(fmt::format("the round at {}{} took {}: {}", history_.when(round->start),
-                                            fault == nullptr ? "" : ", during " + fault->what + ",", human(round->took),
-                                            round->summary));
-      for (const std::string& failure : round->failures) result.evidence.push_back("failed: " + failure);
+      add_finding(result, fmt::format("the round at {}{} took {}: {}", history_.when(round->start),
+                                      fault == nullptr ? "" : ", during " + fault->what + ",", human(round->took),
+                                      round->summary));
+      for (const std::string& failure : round->failures) add_finding(result, "failed: " + failure);
     }
     return result;
   }
