@@ -21,7 +21,7 @@ jobs:
         shell: bash  # with pipefail
         run: |
           listed=$(ci/test --parts)
-          parts=$(awk '$2 ~ /^(quick|landing|night)$/ { print "--part=" $1 }' <<<"$listed" | grep . |
+          parts=$(awk '$2 ~ /^(quick|default|landing|night)$/ { print "--part=" $1 }' <<<"$listed" | grep . |
             jq -Rnc '[inputs] | map(select(test("=release-") | not)) + [map(select(test("=release-"))) | join(" ")]')
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
@@ -40,4 +40,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: sudo env CI=true ci/test ${{ matrix.parts }}
+      - run: sudo -H env CI=true ci/test ${{ matrix.parts }}
+      # Also when the job passed, because a flaky test's failed run does not fail it.
+      - name: Pack the logs and reports
+        if: always()
+        run: sudo tar -C /root/.cache/chamber -czf reports.tar.gz test-results
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports-${{ strategy.job-index }}
+          path: reports.tar.gz
+          retention-days: 14
