@@ -106,7 +106,7 @@ function(_chamber_tests target label)
   # Found when ctest runs, not when the target is built: a test binary may need what the build machine lacks.
   set(discovery DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}" DISCOVERY_TIMEOUT 60)
   gtest_discover_tests(${target} ${discovery} TEST_FILTER "-*AtNight.*" PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
-  # An integration test whose suite's name ends with AtNight is left out of the landing check.
+  # An integration test whose suite's name ends with AtNight is a long one, and has a label of its own.
   if(label STREQUAL "itest")
     gtest_discover_tests(${target} ${discovery} TEST_FILTER "*AtNight.*" PROPERTIES LABELS night TIMEOUT ${arg_TIMEOUT})
   endif()

@@ -1,4 +1,4 @@
-"""The attached runs of the landing check: python3 -m ci.staging.attach_landing_itest [CLASS[.TEST]…]"""
+"""The shortest attached runs: python3 -m ci.staging.attach_landing_itest [CLASS[.TEST]…]"""
 
 import unittest
 

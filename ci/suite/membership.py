@@ -11,7 +11,8 @@ from collections.abc import Iterable, Iterator
 
 from . import catalogue
 from .parts import WITHOUT_PART, Part, all_parts
-from .steps import Command, Ctest, CtestCase, Scenarios, ctest_cases
+from .scenarios import Scenario
+from .steps import Command, Ctest, CtestCase, ctest_cases
 
 ADVICE = "belongs to no part; add it in ci/suite/parts.py"
 # Tests that a command must run. The build finds the others, and ctest runs them.
@@ -24,7 +25,7 @@ SCENARIO = re.compile(r"scenarios/(?!parts/)(.+)\.ya?ml")
 def files_without_part(files: Iterable[str], parts: list[Part]) -> Iterator[str]:
     steps = [step for part in parts for step in part.steps]
     commands = [step for step in steps if isinstance(step, Command)]
-    placed = {case for step in steps if isinstance(step, Scenarios) for case in step.cases}
+    placed = {step for step in steps if isinstance(step, Scenario)}
     listed, cases = catalogue.substrates(), catalogue.cases()
     for file in files:
         if OF_COMMANDS.search(file):

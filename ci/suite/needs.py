@@ -5,7 +5,10 @@ import dataclasses
 import os
 import subprocess
 import time
+import urllib.request
 from collections.abc import Callable
+
+from .results import Status
 
 CHAMBER = "build/release/bin/chamber"
 CELL_REMOVAL_SECONDS = 60
@@ -14,10 +17,10 @@ CELL_REMOVAL_SECONDS = 60
 @dataclasses.dataclass(frozen=True)
 class Need:
     name: str
-    # Raises CalledProcessError when it fails. What it adds to the stack is undone when ci/test ends.
+    # Raises CalledProcessError or OSError when it fails. What it adds to the stack is undone when ci/test ends.
     meet: Callable[[contextlib.ExitStack], None]
-    # The machine may be unable to meet it. The part is then skipped instead of failed.
-    optional: bool = False
+    # The result of a part that lacks it.
+    unmet: Status = "failed"
 
 
 def output(*command: str) -> str:
@@ -71,8 +74,23 @@ def start_docker_with_images(undo: contextlib.ExitStack) -> None:
     subprocess.run(["ci/images", *(["pull", image] if image else [])], check=True)
 
 
+def reach_internet(_: contextlib.ExitStack) -> None:
+    """Asks the host of ZITADEL's releases."""
+    try:
+        urllib.request.urlopen(urllib.request.Request("https://github.com/", method="HEAD"), timeout=20).close()
+    except OSError as error:
+        raise OSError(f"it needs internet access: {error}") from error
+
+
+def require_root(_: contextlib.ExitStack) -> None:
+    if os.geteuid() != 0:
+        raise PermissionError("it needs root")
+
+
+ROOT = Need("Root", require_root, unmet="skipped")
 PACKAGES = commands("Packages", "ci/deps --tests")
 BUILD = commands("Build", "ci/build")
 FUZZERS = commands("Build of the fuzzers", "ci/fuzz --build")
 SERVERS = commands("Servers", f"{CHAMBER} servers get", f"{CHAMBER} servers get pgbouncer redis")
-CLUSTER = Need("Docker and the node image", start_docker_with_images, optional=True)
+CLUSTER = Need("Docker and the node image", start_docker_with_images, unmet="skipped")
+INTERNET = Need("Internet access", reach_internet, unmet="not run")

@@ -1,18 +1,37 @@
-"""Every part, and the tests in it. The night set has all parts; the landing check and `--quick` have the first few."""
+"""Every part, and the tests in it. The night set has all parts; the other sets have the first few."""
 
 import dataclasses
+import math
+import pathlib
+import re
 import subprocess
 from collections.abc import Iterator
 
 from . import catalogue, needs
 from .needs import BUILD, CHAMBER, CLUSTER, PACKAGES, SERVERS, Need
-from .steps import Command, Ctest, Matrix, Scenarios, Share, Step, share_of
+from .sample import Sample
+from .scenarios import Matrix, Scenario
+from .steps import Command, Ctest, Share, Step, share_of
 
 # A part that takes longer at night fails, and has to be split. Only meeting its needs does not count.
 LIMIT_MINUTES = 30
 
 QUICK = ("unit", "checks")
-LANDING = (*QUICK, "tidy-changed", "integration", "end-to-end", "kind-landing")
+DEFAULT = (*QUICK, "smoke")  # these need neither root nor Docker
+LANDING = (*DEFAULT, "tidy-changed", "kind-landing")
+
+NEED_ROOT = "|".join(pathlib.Path(__file__).with_name("root-tests.txt").read_text().split())
+ASSERT_SPEED = (r"^Forms\.TakeTimeAsTheTextIsLong|^DeliveryCostTest\.|^OpenLoopTest\.AddsThreadsUntilTheRateIsMet"
+                r"|^QueueModel\.ALongQueueIsJudgedInTime|^KvModel\.ManyClientsAreJudgedAtOnce")
+# The beginnings of test names. None of these tests asserts a speed.
+SMOKE_TESTS = (
+    "VaultAnswersTest.OneNodeRefuses", "PostgresAnswersTest.ItRefuses", "IdentityAnswersTest.", "PoolerTest.",
+    "PlatformTest.MinimalStackComesUp",  # with MinIO and the load balancer
+    "Needs.EachAccountWorks",  # with Redis
+    "DriverTest.EveryModelFailsWhenChangesAreLost", "LocalSubstrateTest.ACutLinkIsOneWayAndHeals",
+    "ChamberTest.LeavesNothingRunningWhenItIsKilled",
+)
+SMOKE = "|".join(f"^{re.escape(name)}" for name in SMOKE_TESTS)
 
 # Scenarios that no part can run, and why.
 WITHOUT_PART = {
@@ -33,11 +52,11 @@ FAMILIES = {
     "delivery": (("delivery",), 0, 1),
 }
 
-# These need releases that no package registry has. They have their own parts, which fail on a machine without internet access.
+# These need releases that no package registry has. They have their own parts, which are not run without internet access.
 NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded")
 
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
-KIND_LANDING = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
+KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
 CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
 # Servers that may have to be compiled, by substrate and family. As needs, they do not count toward the time limit.
 DEPLOYMENT_SERVERS = needs.servers("vault@1.21.0 vault@1.21.1 opentofu")
@@ -63,6 +82,7 @@ class Part:
     needs: tuple[Need, ...]
     steps: tuple[Step, ...]
     outdates: tuple[str, ...] = ()  # later parts that read its files, and must run again after it
+    limit_minutes: float = LIMIT_MINUTES
 
 
 WITH_BUILD = (PACKAGES, BUILD)
@@ -76,7 +96,7 @@ def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
 
 
 def landing_parts() -> Iterator[Part]:
-    yield Part("unit", "unit tests", WITH_BUILD, (Ctest("unit", 1700),))
+    yield Part("unit", "unit tests", WITH_BUILD, (Ctest("unit", 1700, without=f"{NEED_ROOT}|{ASSERT_SPEED}"),))
     yield Part("checks", "released promises, the manual's examples, the CI scripts, and lint without clang-tidy", WITH_BUILD, (
         Command(f"ci/released/check {CHAMBER}"),
         Command(f"ci/docs-test {CHAMBER}"),
@@ -84,19 +104,25 @@ def landing_parts() -> Iterator[Part]:
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
         Command("python3 -m ci.suite.membership")))
+    yield Part("smoke", "the quickest tests with real servers, and one scenario healthy and broken", WITH_SERVERS, (
+        Ctest("itest", len(SMOKE_TESTS), only=SMOKE),
+        Scenario("failover/vault-leader-killed"),
+        Scenario("failover/vault-leader-killed", system="broken")))
     yield Part("tidy-changed", "clang-tidy of the files that changed since ci/tidy-baseline", (PACKAGES,),
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
-    yield Part("integration", "tests with real servers or namespaces", WITH_SERVERS, (Ctest("itest", 300),))
-    yield Part("end-to-end", "four scenarios, the short self-test, a team's CI, an installed copy and the Go programs",
-               WITH_SERVERS, (
-        Ctest("scenario", 6),
+    # It has no latency limit, which two cores could miss beside a control plane.
+    yield Part("kind-landing", "one scenario on Kubernetes", WITH_CLUSTER, (Scenario("failover/vault-leader-isolated", "kind"),))
+
+
+def integration_parts() -> Iterator[Part]:
+    yield Part("unit-root", "unit tests that need root", (needs.ROOT, *WITH_BUILD), (Ctest("unit", 6, only=NEED_ROOT),))
+    yield Part("unit-speed", "unit tests that assert a speed", WITH_BUILD, (Ctest("unit", 5, only=ASSERT_SPEED),))
+    yield Part("integration", "tests with real servers or namespaces", WITH_SERVERS, (Ctest("itest", 300, without=SMOKE),))
+    yield Part("end-to-end", "mutants, the short self-test, a team's CI, an installed copy and the Go programs", WITH_SERVERS, (
+        Ctest("scenario", 2),
         Command("ci/matrix-test"),
         Command("ci/installed-test"),
         Command("ci/go-tests", files=r"^fixtures/identity/standin/\w+_test\.go$")))
-    yield Part("kind-landing", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
-        Command("ci/images test",
-                files=r"^fixtures/kind/images/(\w+_test\.py|(runtime-filter|kubernetes/node-agent)/\w+_test\.go)$"),
-        Ctest("kind", 9, only=KIND_LANDING)))
 
 
 def scenario_parts(substrate: str) -> Iterator[Part]:
@@ -107,9 +133,15 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
         for name, share in shares(f"{substrate}-{group}", on_kind if substrate == "kind" else on_local):
             chosen = tuple(case for case in cases if case.scenario in share_of(names, share))
             yield Part(name, f"{len(chosen)} runs of the scenarios in {', '.join(families)}",
-                       (*WITH_SERVERS, *COMPILED_SERVERS.get(f"{substrate}-{group}", ()), *cluster), (Scenarios(chosen),))
-    yield Part(f"{substrate}-downloads", "upgrades of ZITADEL and MinIO, which need internet access", (*WITH_SERVERS, *cluster),
-               (Scenarios(tuple(case for case in cases if case.scenario in NEED_DOWNLOADS)),))
+                       (*WITH_SERVERS, *COMPILED_SERVERS.get(f"{substrate}-{group}", ()), *cluster), chosen)
+    yield Part(f"{substrate}-downloads", "upgrades of ZITADEL and MinIO, which need internet access",
+               (needs.INTERNET, *WITH_SERVERS, *cluster), tuple(case for case in cases if case.scenario in NEED_DOWNLOADS))
+
+
+def sample_part(minutes: float, seed: int, substrates: tuple[str, ...]) -> Part:
+    cases = tuple(case for case in catalogue.cases() if case.substrate in substrates and case.scenario not in NEED_DOWNLOADS)
+    return Part("sample", f"scenarios on {' and '.join(substrates)} for {minutes:g} minutes, with --seed {seed}", WITH_SERVERS,
+                (Sample(cases, minutes, seed),), limit_minutes=math.inf)
 
 
 def server_parts() -> Iterator[Part]:
@@ -129,8 +161,12 @@ def server_parts() -> Iterator[Part]:
 
 def kubernetes_parts() -> Iterator[Part]:
     def tests(only: str, minimum: int, share: Share = (1, 1)) -> Ctest:
-        return Ctest("kind", minimum, only=only, without=KIND_LANDING, share=share)
+        return Ctest("kind", minimum, only=only, without=KIND_BASICS, share=share)
 
+    yield Part("kind-basics", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
+        Command("ci/images test",
+                files=r"^fixtures/kind/images/(\w+_test\.py|(runtime-filter|kubernetes/node-agent)/\w+_test\.go)$"),
+        Ctest("kind", 9, only=KIND_BASICS)))
     yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 12),))
     yield Part("kind-platforms", "a team's own components and services", WITH_CLUSTER,
                (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 15),))
@@ -169,5 +205,5 @@ def code_parts() -> Iterator[Part]:
 
 
 def all_parts() -> list[Part]:
-    return [*landing_parts(), *scenario_parts("local"), *server_parts(), *code_parts(), *kubernetes_parts(),
-            *scenario_parts("kind")]
+    return [*landing_parts(), *integration_parts(), *scenario_parts("local"), *server_parts(), *code_parts(),
+            *kubernetes_parts(), *scenario_parts("kind")]

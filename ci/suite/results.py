@@ -2,9 +2,12 @@
 
 import dataclasses
 import os
+from collections.abc import Iterable
 from typing import Literal
 
-Status = Literal["passed", "failed", "skipped"]
+Status = Literal["passed", "failed", "skipped", "inconclusive", "flaky", "not run"]
+# These have not passed, but are counted apart from the failures.
+APART = {"inconclusive": "Inconclusive for lack of CPU", "flaky": "Flaky, as listed in ci/flaky.toml", "not run": "Not run"}
 
 SLOWEST_SHOWN = 10
 
@@ -16,6 +19,8 @@ class Result:
     seconds: float = 0
     remark: str = ""  # the summary lists it, also for a test that passed
     output: str = ""  # the last lines of a failed command; a CI system may keep only the end of a log
+    # The checks or assertions that did not pass, for ci/flaky.toml. Empty when the failure must not be excused.
+    symptoms: list[str] = dataclasses.field(default_factory=list)
 
 
 def is_strict() -> bool:
@@ -23,9 +28,12 @@ def is_strict() -> bool:
     return os.environ.get("CHAMBER_REQUIRE_CAPABILITIES") == "1"
 
 
-def counted(results: list[Result]) -> str:
-    statuses = [result.status for result in results]
-    return f"{statuses.count('passed')} passed, {statuses.count('failed')} failed, {statuses.count('skipped')} skipped"
+def counted(results: list[Result], statuses: Iterable[str] = ("passed", "failed", "skipped")) -> str:
+    return ", ".join(f"{sum(result.status == status for result in results)} {status}" for status in statuses)
+
+
+def counted_apart(results: list[Result]) -> str:
+    return counted(results, [status for status in APART if any(result.status == status for result in results)])
 
 
 def has_failure(results: list[Result]) -> bool:
@@ -34,7 +42,7 @@ def has_failure(results: list[Result]) -> bool:
 
 def is_green(results: list[Result]) -> bool:
     statuses = {result.status for result in results}
-    return "passed" in statuses and "failed" not in statuses and not (is_strict() and "skipped" in statuses)
+    return bool(statuses - {"skipped"}) and "failed" not in statuses and not (is_strict() and "skipped" in statuses)
 
 
 def summary_entry(result: Result) -> str:
@@ -45,8 +53,8 @@ def summary_entry(result: Result) -> str:
 def summary(results: list[Result]) -> str:
     lines = ["", f"The {SLOWEST_SHOWN} slowest:"]
     lines += [f"  {result.seconds:7.1f} s  {result.name}" for result in sorted(results, key=lambda r: -r.seconds)[:SLOWEST_SHOWN]]
-    for status, title in (("passed", "Passed with a remark"), ("skipped", "Skipped"), ("failed", "Failed")):
+    for status, title in (("passed", "Passed with a remark"), *APART.items(), ("skipped", "Skipped"), ("failed", "Failed")):
         listed = [result for result in results if result.status == status and (result.remark or status != "passed")]
         if listed:
             lines += ["", f"{title}:", *map(summary_entry, listed)]
-    return "\n".join([*lines, "", counted(results)])
+    return "\n".join([*lines, "", *filter(None, [counted_apart(results), counted(results)])])

@@ -1,8 +1,7 @@
-"""Runs parts, and keeps the results of each in a directory of its own."""
+"""Runs parts, and keeps the last result of each."""
 
 import contextlib
 import dataclasses
-import hashlib
 import json
 import os
 import pathlib
@@ -12,30 +11,25 @@ import time
 
 from function_coverage import records
 
+from . import flaky
 from .needs import Need, output
-from .parts import LIMIT_MINUTES, Part
-from .results import Result, Status, counted, has_failure, is_strict
+from .parts import Part
+from .results import Result, counted, counted_apart, has_failure, is_strict
 from .steps import Step
 
-COMMITS_KEPT = 10
 
-
-def night_folder() -> pathlib.Path:
-    """Where the results for this commit are. Uncommitted changes get a directory of their own."""
-    name = output("git", "rev-parse", "--short=12", "HEAD")
-    changes = subprocess.run(["git", "diff", "--binary", "HEAD"], check=True, stdout=subprocess.PIPE).stdout
-    for file in output("git", "ls-files", "-z", "--others", "--exclude-standard").split("\0")[:-1]:
-        changes += file.encode() + (pathlib.Path(file).read_bytes() if pathlib.Path(file).is_file() else b"")
-    if changes:
-        name += "-" + hashlib.sha256(changes).hexdigest()[:8]
+def results_folder() -> pathlib.Path:
+    """Has the last record of each part, and the logs and reports of its last run at night."""
     caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
-    return pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber").absolute() / "night" / name
+    return pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber").absolute() / "test-results"
 
 
-def remove_old_results(current: pathlib.Path) -> None:
-    others = sorted((folder for folder in current.parent.iterdir() if folder != current), key=lambda one: -one.stat().st_mtime)
-    for folder in others[COMMITS_KEPT - 1:]:
-        shutil.rmtree(folder)
+def head() -> str:
+    return output("git", "rev-parse", "--short=12", "HEAD")
+
+
+def is_edited() -> bool:
+    return bool(output("git", "status", "--porcelain"))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -45,14 +39,19 @@ class Record:
     minutes: float
     strict: bool  # otherwise a command may have skipped tests without failing
     earlier_failures: int  # runs on the same commit that this one replaced
+    commit: str
+    edited: bool  # the checkout differed from that commit
+    date: str
 
-    @property
-    def failed(self) -> bool:
-        return any(result.status != "passed" for result in self.results)
+    def __str__(self) -> str:
+        counts = ", ".join(filter(None, [counted(self.results), counted_apart(self.results)]))
+        state = f"{counts} in {self.minutes:.1f} min" if self.results else "must run again"
+        earlier = f"; earlier runs that failed: {self.earlier_failures}" if self.earlier_failures else ""
+        return f"{state}; {self.commit}{' with edits' if self.edited else ''}, {self.date}{earlier}"
 
 
-def record_of(name: str, folder: pathlib.Path) -> Record | None:
-    file = folder / f"{name}.json"
+def record_of(name: str) -> Record | None:
+    file = results_folder() / f"{name}.json"
     if not file.exists():
         return None
     saved = json.loads(file.read_text())
@@ -71,6 +70,8 @@ class Runner:
         self.folder, self.undo, self.is_night, self.coverage = folder, undo, is_night, coverage
         self.problems: dict[str, str] = {}  # by the name of each need that was tried; empty when it was met
         self.start = time.monotonic()
+        self.commit, self.edited = head(), is_edited()
+        results_folder().mkdir(parents=True, exist_ok=True)
         os.environ["RESULTS"] = str(folder)  # for commands that hand files to a later part
         if coverage:
             undo.enter_context(records.recording())
@@ -91,9 +92,9 @@ class Runner:
         return self.problems[need.name]
 
     def resume(self, part: Part) -> list[Result]:
-        """Runs the part unless its record answers what this run asks."""
-        record = record_of(part.name, self.folder)
-        if not record or not record.results:
+        """Runs the part unless its record is of this commit and answers what this run asks."""
+        record = record_of(part.name)
+        if not record or not record.results or record.commit != self.commit:
             return self.run(part)
         lacks_coverage = self.coverage and not (self.folder / part.name / records.RESULT).exists()
         if not has_failure(record.results) and (lacks_coverage or (is_strict() and not record.strict)):
@@ -103,45 +104,42 @@ class Runner:
 
     def save(self, name: str, results: list[Result], minutes: float) -> None:
         """Empty results start a new run of the part."""
-        earlier = record_of(name, self.folder)
-        failures = earlier.earlier_failures + (earlier.failed and not results) if earlier else 0
-        record = Record(results, minutes, is_strict(), failures)
-        fresh = self.folder / f"{name}.new"
+        failures = 0
+        if (earlier := record_of(name)) and earlier.commit == self.commit:
+            failures = earlier.earlier_failures + (has_failure(earlier.results) and not results)
+        self.edited = self.edited or is_edited() or head() != self.commit
+        record = Record(results, minutes, is_strict(), failures, self.commit, self.edited, time.strftime("%Y-%m-%d"))
+        fresh = results_folder() / f"{name}.{os.getpid()}"
         fresh.write_text(json.dumps(dataclasses.asdict(record), indent=1))
         fresh.replace(fresh.with_suffix(".json"))
-
-    def checkout_changed(self) -> bool:
-        return self.is_night and night_folder() != self.folder
 
     def run(self, part: Part) -> list[Result]:
         """A part whose needs are not met has not run, so its record stays as it is."""
         for need in part.needs:
             if problem := self.problem_of(need):
-                status: Status = "skipped" if need.optional else "failed"
-                return [Result(status, f"part {part.name}", remark=problem)]
+                return [Result(need.unmet, f"part {part.name}", remark=problem)]
         self.say(f"Part {part.name}: {part.about}")
         own = self.folder / part.name
         if own.exists():
             shutil.rmtree(own)
         own.mkdir(parents=True)
+        (results_folder() / part.name / records.RESULT).unlink(missing_ok=True)  # it belongs to the record that is replaced
         for name in (part.name, *part.outdates):
             self.save(name, [], 0)
         start = time.monotonic()
         results: list[Result] = []
         for step in part.steps:
-            results += results_of(step, own)
-            if has_failure(results) and not self.checkout_changed():  # an interruption must not lose the failure
+            results += [flaky.set_apart(result) if self.is_night else result for result in results_of(step, own)]
+            if has_failure(results):  # an interruption must not lose the failure
                 unfinished = Result("failed", f"part {part.name}", remark="it did not finish")
                 self.save(part.name, [*results, unfinished], (time.monotonic() - start) / 60)
         minutes = (time.monotonic() - start) / 60
         if not results:
             results.append(Result("failed", f"part {part.name}", remark="it has no tests"))
-        if self.is_night and minutes > LIMIT_MINUTES:
+        if self.is_night and minutes > part.limit_minutes:
             results.append(Result("failed", f"part {part.name}",
-                                  remark=f"it took {minutes:.0f} minutes; split it into parts of at most {LIMIT_MINUTES}"))
+                                  remark=f"it took {minutes:.0f} minutes; split it into parts of at most {part.limit_minutes}"))
         if self.coverage:
             records.collect(own)
-        if self.checkout_changed():
-            return [*results, Result("failed", f"part {part.name}", remark="the checkout changed, so its result is not kept")]
         self.save(part.name, results, minutes)
         return results

@@ -13,8 +13,8 @@ PARTS = """
 from .needs import Need, commands
 from .steps import Command, Ctest
 import collections
-Part = collections.namedtuple("Part", "name about needs steps outdates", defaults=[()])
-LIMIT_MINUTES, QUICK, LANDING, WITHOUT_PART = {limit}, ("one",), ("one",), {{}}
+Part = collections.namedtuple("Part", "name about needs steps outdates limit_minutes", defaults=[(), {limit}])
+QUICK, DEFAULT, LANDING, WITHOUT_PART = ("one",), ("one",), ("one", "two"), {{}}
 def all_parts():
     return [{parts}]
 """
@@ -28,6 +28,8 @@ add_test(NAME "second try" COMMAND sh -c "test -e tried || ! touch tried")
 add_test(NAME skips COMMAND sh -c "exit 77")
 add_test(NAME missing COMMAND no-such-program)
 set_tests_properties(passes "second try" skips missing PROPERTIES LABELS itest SKIP_RETURN_CODE 77)
+add_test(NAME slow COMMAND sh -c "cat ../output; false")
+set_tests_properties(slow PROPERTIES LABELS unit)
 """
 SANITIZED_TESTS = """
 cmake_minimum_required(VERSION 3.24)
@@ -74,6 +76,7 @@ class Runner(unittest.TestCase):
         for package in ("suite", "function_coverage"):
             shutil.copytree(CI / package, self.root / "ci" / package)
         shutil.copy(CI / "test", self.root / "ci")
+        (self.root / "ci/flaky.toml").write_text("[slow]\nmatches = 'too slow'\nsymptom = 's'\ncause = 'c'\n")
         (self.root / ".gitignore").write_text("build\n__pycache__\n")
         self.git("init")
 
@@ -106,16 +109,18 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.call("--night"), (0, "3 passed, 0 failed, 0 skipped"))
         self.assertEqual(self.ran(), ["two", "three"])
 
-    def test_another_commit_or_an_edit_starts_again(self):
+    def test_a_result_outlives_an_edit_and_a_commit_but_the_night_tests_the_new_commit(self):
         self.define(noting("one"))
-        self.call("--night")
-        self.define(noting("one"))
-        self.call("--night")
+        commit = subprocess.check_output(["git", "rev-parse", "--short=12", "HEAD"], cwd=self.root, text=True).strip()
+        self.call()
         (self.root / "new-file").write_text("a")
         self.call("--night")
-        (self.root / "new-file").write_text("b")
+        self.assertEqual(self.ran(), ["one"])
+        self.define(noting("one"))
+        self.call("--parts")
+        self.assertRegex(self.said, rf"\[1 passed, 0 failed, 0 skipped in \S+ min; {commit}, \d+-\d+-\d+\]")
         self.call("--night")
-        self.assertEqual(self.ran(), ["one"] * 4)
+        self.assertEqual(self.ran(), ["one"])
 
     def test_a_failure_stays_until_its_part_is_asked_for_and_is_then_still_listed(self):
         self.define(noting("one", "test -e ../tried || ! touch ../tried"))
@@ -174,12 +179,26 @@ class Runner(unittest.TestCase):
             self.call("--night", ci=ci)
         self.assertEqual(self.ran(), ["one", "one"])
 
-    def test_a_result_is_not_kept_when_the_checkout_changed_meanwhile(self):
-        self.define(noting("one", "test -e ../tried || touch ../tried edit"))
-        self.assertEqual(self.call("--night")[0], 1)
-        (self.root / "edit").unlink()
+    def test_a_result_says_that_the_checkout_changed_meanwhile(self):
+        self.define(noting("one", "touch edit"))
         self.assertEqual(self.call("--night")[0], 0)
-        self.assertEqual(self.ran(), ["one", "one"])
+        self.call("--parts")
+        self.assertIn(" with edits, ", self.said)
+
+    def test_a_part_that_is_not_run_neither_passes_nor_fails(self):
+        self.define(part("one", "Command('true')", "Need('Internet', commands('', 'false').meet, 'not run')"))
+        self.assertEqual(self.call("--night"), (0, "0 passed, 0 failed, 0 skipped"))
+        self.assertIn("\n1 not run\n", self.said)
+
+    def test_a_flaky_test_is_excused_only_at_night_and_only_for_its_symptom(self):
+        self.configure()
+        self.define(part("one", "Ctest('unit', 1)"))
+        slow, lost, end = "a.cc:1: Failure\ntoo slow\n", "a.cc:2: Failure\nlost\n", " 1 FAILED TEST\n"
+        for output, code in ((slow + lost + end, 1), (slow, 1), (slow + end, 0)):
+            (self.root / "build/output").write_text(output)
+            self.assertEqual(self.call("--part", "one"), (code, f"0 passed, {code} failed, 0 skipped"))
+        self.assertIn("\n1 flaky\n", self.said)
+        self.assertEqual(self.call()[0], 1)
 
     def test_an_interrupted_rerun_discards_the_pass_and_that_of_a_part_that_reads_its_files(self):
         shard = noting("one", "! rm ../stop || kill -KILL $PPID").removesuffix(")") + ", ['two'])"
@@ -196,9 +215,9 @@ class Runner(unittest.TestCase):
 
     def test_the_landing_check_never_reuses_a_result(self):
         self.define(noting("one"), noting("two"))
-        for arguments in (["--night"], [], []):
+        for arguments in (["--night"], [], ["--landing"]):
             self.call(*arguments)
-        self.assertEqual(self.ran(), ["one", "two", "one", "one"])
+        self.assertEqual(self.ran(), ["one", "two", "one", "one", "two"])
 
     def test_a_part_that_is_too_long_fails_at_night(self):
         self.define(noting("one"), limit=0)
@@ -238,6 +257,8 @@ class Runner(unittest.TestCase):
 
         (self.root / "test_command.cc").write_text("int unused() { return 0; }\n")
         self.git("add", ".")
+        self.git("commit", "-m", "Add a file")
+        self.assertEqual(self.call(program="coverage")[0], 2)
         self.call("--night", "--coverage")
         self.assertEqual(self.call(program="coverage")[0], 1)
         self.assertIn("test_command.cc: no shipped program has a function of it", self.said)

@@ -1,4 +1,4 @@
-"""The kinds of steps that a part consists of. Each runs some tests and returns their results."""
+"""A part consists of steps, which run some tests and return their results. These run commands and ctest."""
 
 import dataclasses
 import functools
@@ -11,9 +11,9 @@ import subprocess
 import time
 import xml.etree.ElementTree
 from collections.abc import Sequence
-from typing import IO, Any, TypeVar
+from typing import IO, Protocol, TypeVar
 
-from .needs import CELL_REMOVAL_SECONDS, CHAMBER
+from .needs import CELL_REMOVAL_SECONDS
 from .results import Result, Status
 
 T = TypeVar("T")
@@ -27,6 +27,10 @@ SANITIZER_REPORT = re.compile(r"SUMMARY: \w+Sanitizer: .*|^\S+:\d+:\d+: runtime 
 SKIPPED_TESTS = re.compile(r"^OK \(skipped=.*|--- SKIP: \S+", re.MULTILINE)
 # A process stops at its first race, so that a test which hides the process's output fails too.
 TSAN_OPTIONS = f'halt_on_error=1 suppressions="{pathlib.Path(__file__).resolve().with_name("tsan.supp")}"'
+
+
+class Step(Protocol):
+    def run(self, folder: pathlib.Path) -> list[Result]: ...
 
 
 def share_of(items: Sequence[T], share: Share) -> list[T]:
@@ -124,6 +128,11 @@ def status_of(case: xml.etree.ElementTree.Element) -> Status:
     return "skipped" if status == "disabled" or message.startswith("SKIP_") else "failed"
 
 
+def failed_assertions(output: str) -> list[str]:
+    """The first line of each message of a GoogleTest test. None if it crashed or timed out."""
+    return re.findall(r": Failure\n(.*)", output) if "1 FAILED TEST" in output else []
+
+
 def sanitizer_reports(preset: str, folder: pathlib.Path, title: str) -> list[Result]:
     """A report need not fail its test, because nobody may read the exit code of that process. A cell ends with SIGKILL."""
     # Only this file has the whole output of the tests that passed.
@@ -172,77 +181,11 @@ class Ctest:
         for case in xml.etree.ElementTree.parse(junit).iter("testcase") if junit.exists() else ():
             name, status = case.get("name", ""), status_of(case)
             remark = "needed its second try" if status == "passed" and name in failed_once else ""
-            results.append(Result(status, f"{title}: {name}", float(case.get("time", 0)), remark))
+            said = case.findtext("system-out", "") if status == "failed" else ""
+            results.append(Result(status, f"{title}: {name}", float(case.get("time", 0)), remark, last_lines(said),
+                                  failed_assertions(said)))
         if len(results) != len(chosen):
             results.append(Result("failed", title, remark=f"ctest reported {len(results)} of {len(chosen)} tests"))
         if self.preset != "release":
             results += sanitizer_reports(self.preset, folder, title)
         return results
-
-
-@dataclasses.dataclass(frozen=True)
-class ScenarioCase:
-    scenario: str  # with its family
-    substrate: str
-    system: str  # "healthy" or "broken"
-
-
-@dataclasses.dataclass(frozen=True)
-class Matrix:
-    """A built-in matrix. Each case is a test."""
-    matrix: str
-    # How many cases must show a known defect. With 0, one that does not show is a remark: some show only in most runs.
-    defects: int = 0
-
-    def run(self, folder: pathlib.Path) -> list[Result]:
-        # A case whose servers are missing is reported as not run, with the reason.
-        subprocess.run([CHAMBER, "servers", "get", "--for", self.matrix], check=False)
-        out = folder / file_name(pathlib.Path(self.matrix).stem)
-        code = run_tests([CHAMBER, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", out])
-        if not (out / "result.json").exists():
-            return [Result("failed", f"matrix {self.matrix}", remark=f"exit code {code} without a result")]
-        return self.results_of(json.loads((out / "result.json").read_text())["cells"], code)
-
-    def results_of(self, cases: list[dict[str, Any]], code: int) -> list[Result]:
-        results = []
-        for case in cases:
-            # A known defect is a fault of the server that the scenario declares, and chamber was right to find it.
-            status: Status = "passed" if case["status"] in ("passed", "known defect") else "failed"
-            why = case["why"] or "; ".join(attempt["why"] for attempt in case["attempts"])
-            remark = f"{case['status']}: {why}"
-            if case["status"] == "passed":
-                defects = case["attempts"][-1]["facts"].get("known_defects", [])
-                remark = " ".join(line for line in defects if "outside the affected versions" not in line)
-                if remark and self.defects:
-                    status = "failed"
-            results.append(Result(status, case["id"], sum(attempt["seconds"] for attempt in case["attempts"]), remark))
-        found = sum(case["status"] == "known defect" for case in cases)
-        if found < self.defects:
-            results.append(Result("failed", f"matrix {self.matrix}", remark=f"{found} of {self.defects} known defects showed"))
-        if code and all(result.status == "passed" for result in results):
-            results.append(Result("failed", f"matrix {self.matrix}", remark=f"exit code {code}, although no case failed"))
-        return results
-
-
-@dataclasses.dataclass(frozen=True)
-class Scenarios:
-    """Built-in scenarios as they are written, each in a new cell."""
-    cases: tuple[ScenarioCase, ...]
-
-    def run(self, folder: pathlib.Path) -> list[Result]:
-        results = []
-        for substrate, system in dict.fromkeys((case.substrate, case.system) for case in self.cases):
-            names = [case.scenario for case in self.cases if (case.substrate, case.system) == (substrate, system)]
-            axes = {"environment": ["as-written"], "configuration": ["minimal"], "substrate": [substrate], "system": [system],
-                    "scenario": names}
-            file = folder / f"{substrate}-{system}.yaml"
-            file.write_text(json.dumps({"name": file.stem, "about": "Built-in scenarios as they are written.", "axes": axes}))
-            ran = Matrix(str(file)).run(folder)
-            # A matrix leaves out the combinations that it finds senseless.
-            if len(ran) < len(names):
-                ran.append(Result("failed", file.stem, remark=f"the matrix has {len(ran)} cases for {len(names)} scenarios"))
-            results += ran
-        return results
-
-
-Step = Command | Ctest | Matrix | Scenarios

@@ -1,4 +1,4 @@
-"""How a command and the cases in a matrix's result.json count."""
+"""How a command counts."""
 
 import pathlib
 import subprocess
@@ -7,13 +7,7 @@ import unittest
 import unittest.mock
 
 from .results import summary
-from .steps import Command, Matrix
-
-MISSED = "A known defect was not reproduced in this run on patroni 3.1.0"
-
-
-def case(status, *defects):
-    return {"id": "a", "status": status, "why": "", "attempts": [{"why": "", "seconds": 1, "facts": {"known_defects": defects}}]}
+from .steps import Command
 
 
 class CommandResults(unittest.TestCase):
@@ -38,23 +32,3 @@ class CommandResults(unittest.TestCase):
 
     def test_the_summary_has_no_output_of_a_pass(self):
         self.assertNotIn("|", self.summary_of("echo fine"))
-
-
-class MatrixResults(unittest.TestCase):
-    def test_a_defect_that_must_show_fails_when_it_does_not(self):
-        cases = [case("known defect", "A check of a known defect failed on patroni 3.1.0"), case("passed", MISSED),
-                 case("passed", "The scenario passes on patroni 3.1.1, which is outside the affected versions")]
-        results = Matrix("m", defects=1).results_of(cases, 0)
-        self.assertEqual([result.status for result in results], ["passed", "failed", "passed"])
-
-    def test_a_defect_that_no_case_mentions_fails(self):
-        results = Matrix("m", defects=2).results_of([case("known defect"), case("passed")], 0)
-        self.assertEqual((results[-1].status, results[-1].remark), ("failed", "1 of 2 known defects showed"))
-
-    def test_another_defect_that_does_not_show_is_a_remark(self):
-        [result] = Matrix("m").results_of([case("passed", MISSED)], 0)
-        self.assertEqual((result.status, result.remark), ("passed", MISSED))
-
-    def test_an_exit_code_that_no_case_explains_fails(self):
-        self.assertEqual([result.status for result in Matrix("m").results_of([case("passed")], 3)], ["passed", "failed"])
-        self.assertEqual([result.status for result in Matrix("m").results_of([case("inconclusive")], 4)], ["failed"])

@@ -18,12 +18,11 @@ install(FILES "${completion}/chamber.bash" DESTINATION share/bash-completion/com
 install(FILES "${completion}/chamber.zsh" DESTINATION share/zsh/vendor-completions RENAME _chamber)
 install(FILES "${completion}/chamber.fish" DESTINATION share/fish/vendor_completions.d)
 
-# The scenarios of the landing check, as users run them: each in a cell of its own, one at a time. The night set has all of them,
-# healthy and broken. An inconclusive run exits with 4, which fails the test.
-foreach(name vault-leader-killed postgres-primary-host-lost certificate-expires vault-restored-from-snapshot)
-  add_test(NAME "scenario.${name}" COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run "${name}")
-  set_tests_properties("scenario.${name}" PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
-endforeach()
+# One scenario for the sanitizers. With the release build, ci/suite/scenarios.py runs all of them.
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  add_test(NAME scenario.vault-leader-killed COMMAND chamber --runs "${CMAKE_BINARY_DIR}/scenario-runs" run vault-leader-killed)
+  set_tests_properties(scenario.vault-leader-killed PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)
+endif()
 # No scenario of the catalogue may pass a mutant of its history. It needs no cell.
 add_test(NAME selftest.mutants COMMAND chamber selftest --mutants)
 set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON)

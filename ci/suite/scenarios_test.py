@@ -1,0 +1,101 @@
+"""How the verdicts of scenarios count, and which scenarios a sample runs."""
+
+import json
+import pathlib
+import tempfile
+import unittest
+from unittest import mock
+
+from . import catalogue, flaky, sample
+from .results import Result, is_green
+from .scenarios import CPU_CHECK, LACKED_CPU, Matrix, Scenario, result_of
+
+MISSED = "A known defect was not reproduced in this run on patroni 3.1.0"
+OUT = pathlib.Path("no-such-directory")
+LATENCY, SAFETY = "latency vault.register p99", "linearizable vault.register"
+
+
+def case(status, *defects, system="healthy", violations=()):
+    attempt = {"why": "", "seconds": 1, "folder": ".", "facts": {"known_defects": defects, "violations": violations}}
+    return {"id": "failover/vault-leader-killed", "status": status, "why": "", "values": [system], "attempts": [attempt]}
+
+
+def judged(status, checks, starved=(), reasons=(), **of_case):
+    results = [{"check": CPU_CHECK, "judgement": "inconclusive" if starved else "pass",
+                "evidence": [LACKED_CPU + name for name in starved]},
+               *({"check": name, "judgement": "fail" if status == "failed" else status} for name in checks)]
+    with tempfile.TemporaryDirectory() as out:
+        pathlib.Path(out, "result.json").write_text(json.dumps({"reasons": reasons, "verdict": {"results": results}}))
+        return result_of(case(status, **of_case), pathlib.Path(out))
+
+
+class MatrixResults(unittest.TestCase):
+    def test_a_defect_that_must_show_fails_when_it_does_not(self):
+        cases = [case("known defect", "A check of a known defect failed on patroni 3.1.0"), case("passed", MISSED),
+                 case("passed", "The scenario passes on patroni 3.1.1, which is outside the affected versions")]
+        results = Matrix("m", defects=1).results_of(cases, OUT, 0)
+        self.assertEqual([result.status for result in results], ["passed", "failed", "passed"])
+
+    def test_a_defect_that_no_case_mentions_fails(self):
+        results = Matrix("m", defects=2).results_of([case("known defect"), case("passed")], OUT, 0)
+        self.assertEqual((results[-1].status, results[-1].remark), ("failed", "1 of 2 known defects showed"))
+
+    def test_another_defect_that_does_not_show_is_a_remark(self):
+        [result] = Matrix("m").results_of([case("passed", MISSED)], OUT, 0)
+        self.assertEqual((result.status, result.remark), ("passed", MISSED))
+
+    def test_an_exit_code_that_no_case_explains_fails(self):
+        for status, code, expected in (("passed", 3, ["passed", "failed"]), ("inconclusive", 4, ["failed"])):
+            self.assertEqual([result.status for result in Matrix("m").results_of([case(status)], OUT, code)], expected)
+
+
+class Excuses(unittest.TestCase):
+    def test_only_a_lack_of_cpu_lets_an_inconclusive_run_land(self):
+        starved = judged("inconclusive", [LATENCY], [LATENCY])
+        self.assertEqual(starved.status, "inconclusive")
+        self.assertTrue(is_green([starved]))
+        for other in (judged("inconclusive", [LATENCY]), judged("inconclusive", [LATENCY, SAFETY], [LATENCY]),
+                      judged("inconclusive", [LATENCY], [LATENCY], ["The run ended early"]),
+                      judged("inconclusive", [LATENCY], [LATENCY], system="broken")):
+            self.assertEqual(other.status, "failed")
+
+    def test_only_an_inconclusive_run_gets_a_second_try(self):
+        passed, unclear = Result("passed", ""), judged("inconclusive", [SAFETY])
+        for tries, status in (([unclear, passed], "passed"), ([unclear, unclear, passed], "failed"),
+                              ([unclear, Result("not run", "")], "failed"), ([judged("failed", [SAFETY]), passed], "failed")):
+            with mock.patch.object(Scenario, "attempt", side_effect=tries):
+                self.assertEqual([result.status for result in Scenario("a").run(OUT)], [status])
+
+    def test_a_flaky_scenario_is_excused_only_for_its_symptom(self):
+        self.assertEqual(flaky.set_apart(judged("failed", [LATENCY])).status, "flaky")
+        for other in (judged("failed", [LATENCY, "outage vault.register"]), judged("failed", [LATENCY], reasons=["clean-up"]),
+                      judged("failed", [LATENCY], violations=["no_secret_leaked"])):
+            self.assertEqual(flaky.set_apart(other).status, "failed")
+
+    def test_every_flaky_scenario_exists(self):
+        self.assertLessEqual({entry.test for entry in flaky.entries() if "/" in entry.test}, catalogue.substrates().keys())
+
+
+class Samples(unittest.TestCase):
+    def setUp(self):
+        self.cases = tuple(one for one in catalogue.cases() if one.substrate in sample.CELL_SECONDS)
+
+    def test_the_seed_decides_and_the_first_runs_differ_in_family_or_substrate(self):
+        order = sample.ordered(self.cases, 1)
+        self.assertEqual(order, sample.ordered(self.cases, 1))
+        self.assertNotEqual(order, sample.ordered(self.cases, 2))
+        self.assertCountEqual(order, self.cases)
+        self.assertNotEqual(order[0].substrate, order[1].substrate)
+        self.assertEqual(len({(one.scenario.split("/")[0], one.substrate) for one in order[:16]}), 16)
+
+    def test_it_uses_its_time_and_no_more(self):
+        spent = []
+
+        def run(one, *_):
+            spent.append(catalogue.load_seconds()[one.scenario] + sample.CELL_SECONDS[one.substrate])
+            return [Result("passed", str(one))]
+
+        with mock.patch.object(Scenario, "run", run), mock.patch("time.monotonic", lambda: sum(spent)):
+            self.assertFalse(is_green(sample.Sample(self.cases, 0.1, 1).run(OUT)))
+            self.assertTrue(is_green(sample.Sample(self.cases, 10, 1).run(OUT)))
+        self.assertTrue(540 < sum(spent) <= 600, spent)
