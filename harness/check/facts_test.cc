@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "harness/check/roles.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/availability.h"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/check/noise/starvation.h"
+#include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/testing/test_histories.h"
 
@@ -199,7 +200,11 @@ TEST(RunFactsTwin, AgreesOnRoles) {
     Judgement kept = Judgement::kInconclusive;
     const std::optional<bool> first = run.starts.empty() ? std::nullopt : moved_after(run.starts.front());
     if (first) kept = *first ? Judgement::kFail : Judgement::kPass;
-    EXPECT_EQ(check_roles_kept(run.builder.history(), "role").judgement, kept);
+    for (std::int64_t i = first ? run.starts.front() : kSteps, vacant = 0; i < kSteps; ++i) {
+      vacant = run.holder.at(static_cast<std::size_t>(i)).empty() ? vacant + kStep : 0;
+      if (vacant > 3000) kept = Judgement::kFail;
+    }
+    EXPECT_EQ(check_roles_kept(run.builder.history(), {"role"}).judgement, kept);
   });
 }
 

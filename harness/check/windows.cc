@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/check/exemptions.h"
+
 namespace chamber {
 namespace {
 
@@ -51,7 +53,7 @@ std::vector<const Operation*> operations_of(const History& history, std::string_
                                             Duration margin) {
   const auto number = history.find_name(workload);
   std::vector<Window> windows;
-  if (when != When::kAlways) windows = fault_windows(history);
+  if (when != When::kAlways) windows = when == When::kNoFault ? disturbing_faults(history) : fault_windows(history);
   for (Window& window : windows) window.to += margin;
   std::vector<const Operation*> operations;
   for (const Operation& operation : history.operations) {

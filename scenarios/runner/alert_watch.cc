@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
@@ -35,6 +36,8 @@ void AlertWatch::finish() {
 
 bool AlertWatch::look() {
   auto alerts = source_->alerts(Deadline::in(kAnswer));
+  if (std::exchange(is_readable_, alerts.ok()) != alerts.ok())
+    recorder_.event(EventKind::kNote, std::string(alerts ? kAlertsReadable : kAlertsUnreadable), "");
   if (!alerts) {
     log::info("reading the alerts failed: {}", alerts.error().message());
     return false;

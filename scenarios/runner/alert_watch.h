@@ -23,6 +23,7 @@ class AlertWatch {
 
   AlertSource* source_;  // null when the stack has no monitoring
   Recorder& recorder_;
+  bool is_readable_ = true;
   std::map<std::string, std::vector<std::string>> last_;
   std::jthread thread_;
 };

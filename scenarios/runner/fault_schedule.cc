@@ -13,6 +13,7 @@
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
@@ -259,11 +260,25 @@ void FaultSchedule::tell(const std::string& text) {
   request_.progress("fault", text);
 }
 
-void FaultSchedule::not_done(const std::string& subject, const Error& why) {
-  recorder_.event(EventKind::kFaultStart, subject, "");
-  recorder_.event(EventKind::kFaultNotProved, subject, why.message());
+void FaultSchedule::not_done(const std::string& subject, const Error& why, Instant started, bool may_be_done) {
+  const std::string text = fmt::format("{}: {}", may_be_done ? "outcome unknown" : "not done", why.message());
+  recorder_.event(EventKind::kFaultStart, subject, "", started);
+  recorder_.event(EventKind::kFaultNotProved, subject, may_be_done ? text : why.message());
   recorder_.event(EventKind::kFaultEnd, subject, "");
-  tell(fmt::format("{}: not done: {}", subject, why.message()));
+  tell(fmt::format("{}: {}", subject, text));
+}
+
+void FaultSchedule::not_completed(const language::FaultEntry& entry, const Fault& fault, const Error& why,
+                                  Instant started) {
+  // A request may have been carried out despite a timeout, a closed connection or a server error.
+  const bool may_be_done = why.kind() == ErrorKind::kTimeout || why.kind() == ErrorKind::kUnavailable ||
+                           why.kind() == ErrorKind::kInterrupted;
+  not_done(fault.describe(), why, started, may_be_done);
+  if (is_kind_of_fault(*entry.kind) || request_.stop.stop_requested()) return;
+  // A violation that an action saw before its error still counts.
+  std::vector<Finding> broken = fault.findings();
+  std::erase_if(broken, [](const Finding& finding) { return finding.held; });
+  found(entry, fault.describe(), broken);
 }
 
 Result<std::unique_ptr<Fault>> FaultSchedule::make(const language::FaultEntry& entry,
@@ -348,10 +363,12 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
                                  FaultOutcome& outcome) {
   const std::string subject = fault.describe();
   const Duration round_trip = CHAMBER_TRY(added_round_trip(entry));
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry.kind);
+  if (spec != nullptr && spec->only_observes) recorder_.event(EventKind::kNote, std::string(kOnlyObserves), subject);
   const Instant started = now();
   const Result<void> applied = fault.apply();
   if (!applied) {
-    not_done(subject, applied.error());
+    not_completed(entry, fault, applied.error(), started);
     hurt_.leave(nodes);
     return {};
   }
@@ -391,7 +408,7 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
     const std::lock_guard lock(mutex_);
     under_way_.erase(std::find(under_way_.begin(), under_way_.end(), subject));
   }
-  found(entry, subject, fault);
+  found(entry, subject, fault.findings());
   if (!undone) return tl::unexpected(undone.error().context("undoing " + subject));
   if (*undone != kUndone) {
     // What doesn't do its work again stays hurt: nothing else of its component may be hurt beside it.
@@ -402,8 +419,9 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   return {};
 }
 
-void FaultSchedule::found(const language::FaultEntry& entry, const std::string& subject, const Fault& fault) {
-  for (const Finding& finding : fault.findings()) {
+void FaultSchedule::found(const language::FaultEntry& entry, const std::string& subject,
+                          const std::vector<Finding>& findings) {
+  for (const Finding& finding : findings) {
     recorder_.event(finding.held ? EventKind::kHeld : EventKind::kBroken, *entry.kind,
                     fmt::format("{}: {}", finding.promise, finding.seen));
     tell(fmt::format("{}: {}: {}: {}", subject, finding.held ? "held" : "BROKEN", finding.promise,

@@ -64,9 +64,11 @@ class FaultSchedule {
   // The fault of an entry with its targets resolved; kUnavailable and kInput mean that it can't be done now.
   Result<std::unique_ptr<Fault>> make(const language::FaultEntry& entry, const std::vector<std::string>& nodes,
                                       Random& random);
-  void not_done(const std::string& subject, const Error& why);
+  void not_done(const std::string& subject, const Error& why, Instant started = now(), bool may_be_done = false);
+  // After an error of apply(), which was called at `started`.
+  void not_completed(const language::FaultEntry& entry, const Fault& fault, const Error& why, Instant started);
   void tell(const std::string& text);
-  void found(const language::FaultEntry& entry, const std::string& subject, const Fault& fault);
+  void found(const language::FaultEntry& entry, const std::string& subject, const std::vector<Finding>& findings);
   // Undoes it and sees that its nodes do their work again; what to note at the fault's end.
   Result<std::string> undo(Fault& fault);
 

@@ -17,9 +17,9 @@ void RoleWatch::watch(Platform& platform, Recorder& recorder, const WatchedRole&
   std::optional<std::string> last;
   do {
     const auto holders = platform.resolve(role.name);
-    // Not to be able to tell is not to know; nobody is an answer.
-    if (!holders) continue;
-    const std::string text = fmt::format("{}", fmt::join(*holders, ", "));
+    // A node that does not answer holds no role. Any other error says nothing about the nodes.
+    if (!holders && holders.error().kind() != ErrorKind::kUnavailable) continue;
+    const std::string text = holders ? fmt::format("{}", fmt::join(*holders, ", ")) : "";
     if (last == text) continue;
     recorder.event(EventKind::kRoleChange, role.name, text);
     last = text;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/lost_since.h"
 #include "harness/check/service/alerted.h"
@@ -13,13 +14,28 @@
 namespace chamber::language {
 namespace {
 
-// A check of what the history says of its subject.
-auto of_subject(CheckResult (*check)(const History&, const std::string&)) {
-  return [check](const CheckRequest& request) -> Result<std::vector<Check>> {
-    return std::vector<Check>{{request.name(), [check, subject = request.subject()](const History& history) {
-                                 return check(history, subject);
-                               }}};
-  };
+Result<std::vector<Check>> upheld(const CheckRequest& request) {
+  return std::vector<Check>{
+      {request.name(), [kind = request.subject()](const History& history) { return check_upheld(history, kind); }}};
+}
+
+// How long the role that the check is about may be vacant in one election.
+Duration election_time(const CheckRequest& request) {
+  const TargetSpec* const role = standard_vocabulary().target(request.subject());
+  const auto budget = role == nullptr ? request.budgets.end() : request.budgets.find(role->failover_budget);
+  if (budget == request.budgets.end()) return kUsualElection;
+  return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(budget->second.value));
+}
+
+Result<std::vector<Check>> roles_kept(const CheckRequest& request) {
+  RolesKeptOptions options{.role = request.subject(), .restart = election_time(request)};
+  for (const FaultEntry& fault : request.plan.faults) {
+    // The role is polled over the clients' links.
+    const bool hides_holder = text_of(fault.parameters, "to").find(kClients) != std::string::npos;
+    if (fault.parameters.find("direction") != nullptr && !hides_holder) options.link_faults.push_back(*fault.kind);
+  }
+  return std::vector<Check>{
+      {request.name(), [options](const History& history) { return check_roles_kept(history, options); }, true}};
 }
 
 // Where no `outage` check limits the downtime, a failover may take the server's own budget, plus the time that the
@@ -31,7 +47,7 @@ void limit_by_budget(const CheckRequest& request, RolesChangedOptions& options) 
   if (budget == request.budgets.end() || std::ranges::any_of(request.plan.checks, is_outage)) return;
   Duration timeout{};
   for (const LoadEntry& load : request.plan.load) timeout = std::max(timeout, *load.timeout);
-  options.within = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(budget->second.value)) + timeout;
+  options.within = election_time(request) + timeout;
   options.source = fmt::format("{} and the clients' timeout", budget->first);
 }
 
@@ -46,6 +62,7 @@ Result<std::vector<Check>> roles_changed(const CheckRequest& request) {
   } else {
     limit_by_budget(request, options);
   }
+  options.election = std::max(election_time(request), options.within.value_or(Duration::zero()));
   return std::vector<Check>{
       {request.name(), [options](const History& history) { return check_roles_changed(history, options); }, true}};
 }
@@ -164,13 +181,13 @@ std::vector<CheckWord> fault_checks() {
             .doc = "The role stays with the node that has it before the first fault.",
             .subject = Subject::kRole,
             .needs_fault = true},
-           of_subject(check_roles_kept),
+           roles_kept,
            kOfService},
           {{.name = "upheld",
             .doc = "Every guarantee that the action verified held.",
             .subject = Subject::kFault,
             .needs_fault = true},
-           of_subject(check_upheld)},
+           upheld},
           alerted_word(),
           lost_since_word(),
           passes_word()};

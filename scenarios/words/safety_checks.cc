@@ -1,6 +1,8 @@
 // Nothing that was promised is lost, undone or seen otherwise.
+#include "fixtures/registry/registry.h"
 #include "harness/check/linearizability/linearizable.h"
 #include "harness/check/safety/audit_complete.h"
+#include "harness/check/safety/delivery.h"
 #include "harness/check/safety/handed_out.h"
 #include "harness/check/safety/monotonic_reads.h"
 #include "harness/check/safety/no_lost_acks.h"
@@ -108,18 +110,35 @@ Checks monotonic_reads(const CheckRequest& request) {
   return one<MonotonicReadsOptions>(request.name(), check_monotonic_reads, {.workload = request.subject()});
 }
 
+// Of a budget that includes time for the run's faults.
+Result<std::optional<FaultGrace>> grace_in_budget(const CheckRequest& request) {
+  const auto limit = CHAMBER_TRY(request.entry.parameters.get<Budget>("at_most"));
+  const BudgetSpec* const budget = standard_vocabulary().budget(limit.name);
+  const Definition* const owner = budget == nullptr ? nullptr : find_definition(definitions(), budget->component);
+  if (owner == nullptr || owner->fault_grace == nullptr) return std::nullopt;
+  return owner->fault_grace(request.plan, request.budgets);
+}
+
 Checks staleness(const CheckRequest& request) {
   StalenessOptions options{.workload = request.subject()};
   options.counts_faults = CHAMBER_TRY(request.entry.parameters.maybe<bool>("counts_faults")).value_or(true);
-  if (request.entry.parameters.find("at_most") != nullptr) {
-    const TimeLimit limit = CHAMBER_TRY(limit_of(request, "at_most"));
+  if (request.entry.parameters.find("at_most") == nullptr) {
+    std::vector<Check> checks = CHAMBER_TRY(one<StalenessOptions>(request.name(), check_staleness, std::move(options)));
+    checks.front().not_enforced = "it has no at_most, so it only reports";
+    return checks;
+  }
+  const TimeLimit limit = CHAMBER_TRY(limit_of(request, "at_most"));
+  std::optional<FaultGrace> grace = CHAMBER_TRY(grace_in_budget(request));
+  if (request.grace_after_faults) {
+    grace = FaultGrace{limit.at_most, [margin = *request.grace_after_faults](const History& history) {
+                         return disturbed_periods(history, margin);
+                       }};
+  } else {
     options.at_most = limit.at_most;
     if (limit.source) options.source = *limit.source;
   }
-  const bool has_limit = options.at_most.has_value();
-  std::vector<Check> checks = CHAMBER_TRY(one<StalenessOptions>(request.name(), check_staleness, std::move(options)));
-  if (!has_limit) checks.front().not_enforced = "it has no at_most, so it only reports";
-  return checks;
+  return std::vector<Check>{
+      {request.name(), [options, grace](const History& history) { return check_delivery(history, options, grace); }}};
 }
 
 Checks handed_out(const CheckRequest& request) {
@@ -128,7 +147,8 @@ Checks handed_out(const CheckRequest& request) {
                                {.check = kind,
                                 .workload = request.subject(),
                                 .what = kind == "tokens_valid" ? "token" : "credential",
-                                .bound = CHAMBER_TRY(request.entry.parameters.get<Duration>("within"))});
+                                .bound = CHAMBER_TRY(request.entry.parameters.get<Duration>("within")),
+                                .grace_after_faults = request.grace_after_faults});
 }
 
 Checks audit_complete(const CheckRequest& request) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/check/evidence.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/recovery/recovery_of_kind.h"
 #include "harness/check/windows.h"
 
@@ -60,8 +61,9 @@ bool is_bad(const Slice& slice, double share) {
 CheckResult check_recovery(const History& history, const RecoveryOptions& options) {
   CheckResult result;
   result.check = fmt::format("recovery {}", options.workload);
-  const auto undone = std::find_if(history.events.rbegin(), history.events.rend(),
-                                   [](const Event& event) { return event.kind == EventKind::kFaultUndo; });
+  const auto undone = std::find_if(history.events.rbegin(), history.events.rend(), [&](const Event& event) {
+    return event.kind == EventKind::kFaultUndo && !only_observes(history, event.subject);
+  });
   if (undone == history.events.rend()) {
     result.summary = "no fault was undone";
     return result;

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/check/exemptions.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -27,7 +28,8 @@ struct Quiet {
 // Stretches after a fault in which none is on, up to the last operation's intended start.
 std::vector<Quiet> quiet_periods(const History& history, Instant last) {
   std::vector<Quiet> periods;
-  const std::vector<Window> faults = fault_windows(history);
+  std::vector<Window> faults = disturbing_faults(history);
+  if (faults.empty()) faults = fault_windows(history);
   Instant busy_until;
   for (std::size_t i = 0; i < faults.size(); ++i) {
     busy_until = std::max(busy_until, faults[i].to);

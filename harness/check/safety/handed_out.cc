@@ -10,6 +10,7 @@
 
 #include "harness/check/enough_seen.h"
 #include "harness/check/evidence.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -24,7 +25,9 @@ struct Item {
 
 class HandedOut {
  public:
-  HandedOut(const History& history, const HandedOutOptions& options) : history_(history), options_(options) {}
+  HandedOut(const History& history, const HandedOutOptions& options) : history_(history), options_(options) {
+    if (options.grace_after_faults) exempt_ = disturbed_periods(history, *options.grace_after_faults);
+  }
 
   CheckResult judge() {
     result_.check = fmt::format("{} {}", options_.check, options_.workload);
@@ -76,7 +79,7 @@ class HandedOut {
     for (const Operation* use : item.uses) {
       if (!accepted(*use) && !refused(*use)) continue;
       ++result_.operations;
-      const bool after_bound = revoked && use->start > item.revoked + options_.bound;
+      const bool after_bound = revoked && use->start > bound_starts(item) + options_.bound;
       const bool settled = !revoked || refused(*use) || after_bound;
       answered = answered || (use->final && use->function == Function::kUse && settled);
       const bool must_live = use->start >= item.issue->end && use->end < item.revoking;
@@ -95,12 +98,17 @@ class HandedOut {
     if (late != nullptr) judge_late(number, item, *late);
   }
 
+  [[nodiscard]] Instant bound_starts(const Item& item) const {
+    return limit_counts_from(exempt_, item.revoked, options_.bound);
+  }
+
   void judge_late(std::int64_t number, const Item& item, const Operation& late) {
-    const Duration after = late.start - item.revoked;
+    const Duration after = late.start - bound_starts(item);
     longest_ = std::max(longest_, after);
     if (after <= options_.bound) return;
-    evidence(undead_, fmt::format("{} {} was revoked (acknowledged at {}) and is accepted {} later: {}", options_.what,
-                                  number, history_.when(item.revoked), human(after), history_.describe(late)));
+    evidence(undead_,
+             fmt::format("{} {} was revoked (acknowledged at {}) and is accepted {} later: {}", options_.what, number,
+                         history_.when(item.revoked), human(late.start - item.revoked), history_.describe(late)));
   }
 
   void evidence(std::uint64_t& counter, std::string line) {
@@ -141,6 +149,7 @@ class HandedOut {
 
   const History& history_;
   const HandedOutOptions& options_;
+  std::vector<Window> exempt_;
   std::map<std::int64_t, Item> items_;
   std::vector<std::int64_t> unanswered_;
   std::uint64_t issued_ = 0;

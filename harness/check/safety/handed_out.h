@@ -11,6 +11,7 @@
 // the use began later than `bound` after a revocation was acknowledged.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "harness/check/verdict.h"
@@ -24,6 +25,7 @@ struct HandedOutOptions {
   std::string what;  // "credential"
   Duration bound{};  // how long after its revocation one may still be taken
   std::string source = "scenario";
+  std::optional<Duration> grace_after_faults = {};  // `bound` is suspended during each fault, and this long after it
 };
 
 // Inconclusive when nothing was handed out or revoked, nothing was tried, no more than half of what was handed out was

@@ -18,35 +18,46 @@ void forget(History& history, const std::function<bool(const Operation&)>& match
   }
 }
 
+History part_between(History history, const Window* earlier, const Window* later) {
+  if (later != nullptr) {
+    std::erase_if(history.operations, [&](const Operation& operation) { return operation.start >= later->from; });
+    forget(history, [&](const Operation& operation) { return operation.end >= later->from; });
+  }
+  if (earlier == nullptr) return history;
+  forget(history, [&](const Operation& operation) { return operation.start <= earlier->to; });
+  // Vault compares versions, and after a rollback a version that a client knows can belong to another value.
+  for (Operation& operation : history.operations) {
+    if (operation.function != Function::kCas) continue;
+    operation.function = Function::kWrite;
+    operation.expected.reset();
+  }
+  return history;
+}
+
 }  // namespace
+
+CheckResult check_outside(const History& history, const std::vector<Window>& periods,
+                          const std::function<CheckResult(const History&)>& check) {
+  if (periods.empty()) return check(history);
+  const Window* earlier = nullptr;
+  for (const Window& later : periods) {
+    CheckResult result = check(part_between(history, earlier, &later));
+    if (result.judgement == Judgement::kFail) {
+      result.summary = fmt::format("before {}: {}", later.what, result.summary);
+      return result;
+    }
+    earlier = &later;
+  }
+  CheckResult result = check(part_between(history, earlier, nullptr));
+  result.summary = fmt::format("after {}: {}", periods.back().what, result.summary);
+  return result;
+}
 
 CheckResult check_around_rollback(const History& history, const std::string& fault_kind,
                                   const std::function<CheckResult(const History&)>& check) {
   std::vector<Window> rollbacks = fault_windows(history);
   std::erase_if(rollbacks, [&](const Window& fault) { return !is_of_kind(fault, fault_kind); });
-  if (rollbacks.empty()) return check(history);
-  const Instant from = rollbacks.front().from;
-  const Instant to = rollbacks.back().to;
-
-  History before = history;
-  std::erase_if(before.operations, [&](const Operation& operation) { return operation.start >= from; });
-  forget(before, [&](const Operation& operation) { return operation.end >= from; });
-  if (CheckResult result = check(before); result.judgement == Judgement::kFail) {
-    result.summary = fmt::format("before {}: {}", fault_kind, result.summary);
-    return result;
-  }
-
-  History after = history;
-  forget(after, [&](const Operation& operation) { return operation.start <= to; });
-  // Vault compares versions, and after a rollback a version that a client knows can belong to another value.
-  for (Operation& operation : after.operations) {
-    if (operation.function != Function::kCas) continue;
-    operation.function = Function::kWrite;
-    operation.expected.reset();
-  }
-  CheckResult result = check(after);
-  result.summary = fmt::format("after {}: {}", fault_kind, result.summary);
-  return result;
+  return check_outside(history, rollbacks, check);
 }
 
 }  // namespace chamber

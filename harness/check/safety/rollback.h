@@ -3,14 +3,20 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "harness/check/verdict.h"
+#include "harness/check/windows.h"
 #include "harness/history/history.h"
 
 namespace chamber {
 
-// Runs the check on the history before the first fault of this kind, and on the history after the last one. In the
-// second, each earlier write may or may not have survived. The result is the first where that fails, else the second.
+// Runs the check on the history before, between and after the periods, which are sorted. In each part, a write from
+// before it may or may not have survived. The result is that of the first part that fails, or else of the last.
+[[nodiscard]] CheckResult check_outside(const History& history, const std::vector<Window>& periods,
+                                        const std::function<CheckResult(const History&)>& check);
+
+// check_outside() the faults of this kind.
 [[nodiscard]] CheckResult check_around_rollback(const History& history, const std::string& fault_kind,
                                                 const std::function<CheckResult(const History&)>& check);
 

@@ -6,6 +6,7 @@
 #include <unordered_set>
 
 #include "harness/check/evidence.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/noise/slow_clock.h"
 #include "harness/check/safety/key_record.h"
 #include "harness/check/windows.h"
@@ -71,7 +72,7 @@ std::uint64_t count_that_could_be(Duration age, const KeyRecord& record) {
 History without_time_of_faults(History history) {
   constexpr double kSpeed = 1e-3;
   std::vector<SlowStretch> stretches;
-  for (const Window& fault : fault_windows(history)) {
+  for (const Window& fault : disturbing_faults(history)) {
     if (stretches.empty() || fault.from > stretches.back().to) stretches.push_back({fault.from, fault.to, kSpeed});
     stretches.back().to = std::max(stretches.back().to, fault.to);
   }

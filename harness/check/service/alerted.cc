@@ -7,6 +7,7 @@
 #include <optional>
 #include <sstream>
 
+#include "harness/check/exemptions.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -52,6 +53,19 @@ std::optional<Instant> last_look(const History& history) {
     if (event.kind == EventKind::kNote && event.subject == kAlertsSeen) last = event.at;
   }
   return last;
+}
+
+// A time away from the faults in which an alert could have fired and cleared unseen.
+std::optional<Window> unwatched_period(const History& history) {
+  constexpr Duration kLongestGap = std::chrono::seconds(5);
+  const std::vector<Window> exempt = disturbed_periods(history, kRecoveryMargin);
+  Instant since = kNever;
+  for (const Event& event : history.events) {
+    if (event.subject == kAlertsUnreadable) since = event.at;
+    if (event.subject == kAlertsReadable && event.at - kLongestGap > limit_counts_from(exempt, since, kLongestGap))
+      return Window{since, event.at, ""};
+  }
+  return std::nullopt;
 }
 
 // What a fault is called ends with the nodes that it hurts, if it hurts some.
@@ -165,6 +179,11 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
   }
   result.judgement = result.evidence.empty() ? Judgement::kPass : Judgement::kFail;
   result.summary = fmt::format("of {} alerts, {} match no fault", result.operations, result.evidence.size());
+  if (const auto gap = unwatched_period(history); gap && result.judgement == Judgement::kPass) {
+    result.judgement = Judgement::kInconclusive;
+    result.summary =
+        fmt::format("the alerts could not be read from {} to {}", history.when(gap->from), history.when(gap->to));
+  }
   return result;
 }
 

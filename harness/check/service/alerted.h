@@ -17,6 +17,10 @@ inline constexpr std::string_view kAboutNoNode = "the platform";
 // What a run notes (EventKind::kNote) after its last look.
 inline constexpr std::string_view kAlertsSeen = "alerts were looked at until here";
 
+// The subjects of the notes at the first poll that failed, and at the next one that succeeded.
+inline constexpr std::string_view kAlertsUnreadable = "alerts unreadable";
+inline constexpr std::string_view kAlertsReadable = "alerts readable";
+
 struct AlertedOptions {
   std::string fault;            // its kind: "kill"
   std::vector<std::string> by;  // the alerts that may be given for it

@@ -4,6 +4,7 @@
 
 #include "harness/check/noise/starvation.h"
 #include "harness/check/recovery/recovery.h"
+#include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/capacity.h"
@@ -172,10 +173,10 @@ TEST(RolesKept, AnotherHolderIsAFailure) {
   builder.event(1001, EventKind::kFaultEnd, "crash postgres-1");
   builder.event(1200, EventKind::kRoleChange, "postgres.primary", "");
   builder.event(2000, EventKind::kRoleChange, "postgres.primary", "postgres-1");
-  EXPECT_EQ(check_roles_kept(builder.history(), "postgres.primary").judgement, Judgement::kPass);
-  EXPECT_EQ(check_roles_kept(builder.history(), "vault.leader").judgement, Judgement::kInconclusive);
+  EXPECT_EQ(check_roles_kept(builder.history(), {"postgres.primary"}).judgement, Judgement::kPass);
+  EXPECT_EQ(check_roles_kept(builder.history(), {"vault.leader"}).judgement, Judgement::kInconclusive);
   builder.event(3000, EventKind::kRoleChange, "postgres.primary", "postgres-0");
-  EXPECT_EQ(check_roles_kept(builder.history(), "postgres.primary").judgement, Judgement::kFail);
+  EXPECT_EQ(check_roles_kept(builder.history(), {"postgres.primary"}).judgement, Judgement::kFail);
 }
 
 }  // namespace

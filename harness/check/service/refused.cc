@@ -53,6 +53,12 @@ CheckResult check_refused(const History& history, const RefusedOptions& options)
   if (result.operations < options.least_operations) {
     result.summary = fmt::format("{} operations were tried during a fault, {} are needed", result.operations,
                                  options.least_operations);
+    Duration longest{};
+    for (const Window& window : windows) longest = std::max(longest, window.to - window.from);
+    if (!windows.empty() && options.after > Duration::zero()) {
+      result.summary += fmt::format("; `after` is {} and the longest fault lasted {}, so lengthen the fault",
+                                    human(options.after), human(longest));
+    }
     return result;
   }
   result.judgement = passed == 0 ? Judgement::kPass : Judgement::kFail;

@@ -1,0 +1,59 @@
+#include "harness/check/exemptions.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "harness/check/service/alerted.h"
+
+namespace chamber {
+
+bool only_observes(const History& history, std::string_view fault) {
+  return std::ranges::any_of(history.events, [&](const Event& event) {
+    return event.kind == EventKind::kNote && event.subject == kOnlyObserves && event.detail == fault;
+  });
+}
+
+std::vector<Window> disturbing_faults(const History& history) {
+  std::vector<Window> faults = fault_windows(history);
+  std::erase_if(faults, [&](const Window& fault) { return only_observes(history, fault.what); });
+  return faults;
+}
+
+Instant removal_of(const History& history, const Window& fault) {
+  const auto undo = std::ranges::find_if(history.events, [&](const Event& event) {
+    return event.kind == EventKind::kFaultUndo && event.subject == fault.what && fault.overlaps(event.at, event.at);
+  });
+  return undo == history.events.end() ? fault.to : undo->at;
+}
+
+std::vector<Window> disturbed_periods(const History& history, Duration margin) {
+  constexpr Duration kPollingLag = std::chrono::seconds(3);  // clients can reach a new leader before it is recorded
+  std::vector<Window> all = disturbing_faults(history);
+  if (all.empty()) return all;
+  const Instant first_fault = all.front().from;
+  std::map<std::string_view, const Event*> last_change;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kRoleChange || event.subject.starts_with(kAlertRole)) continue;
+    const Event* const before = std::exchange(last_change[event.subject], &event);
+    if (before == nullptr || event.at < first_fault) continue;
+    const Instant from = (before->detail.empty() ? before->at : event.at) - kPollingLag;
+    all.push_back({std::max(first_fault, from), event.at, "the change of " + event.subject});
+  }
+  std::ranges::stable_sort(all, {}, &Window::from);
+  std::vector<Window> periods;
+  for (const Window& window : all) {
+    if (periods.empty() || window.from > periods.back().to) periods.push_back(window);
+    periods.back().to = std::max(periods.back().to, window.to + margin);
+  }
+  return periods;
+}
+
+Instant limit_counts_from(const std::vector<Window>& periods, Instant from, Duration limit) {
+  for (const Window& period : periods) {
+    if (from <= period.to && period.from <= from + limit) from = period.to;
+  }
+  return from;
+}
+
+}  // namespace chamber

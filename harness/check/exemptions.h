@@ -1,0 +1,35 @@
+// The periods in which a fault excuses what a check would otherwise fail. Each ends soon after its fault.
+#pragma once
+
+#include <functional>
+#include <string_view>
+#include <vector>
+
+#include "harness/check/windows.h"
+
+namespace chamber {
+
+// The subject of a note whose detail names an action that disturbs nothing, such as vault.watch-certificates.
+inline constexpr std::string_view kOnlyObserves = "only observes";
+
+[[nodiscard]] bool only_observes(const History& history, std::string_view fault);
+
+// fault_windows() without the actions that only observe.
+[[nodiscard]] std::vector<Window> disturbing_faults(const History& history);
+
+// When the removal of the fault began. Its window goes on until its nodes have recovered.
+[[nodiscard]] Instant removal_of(const History& history, const Window& fault);
+
+// The disturbing faults and the failovers after them, each with `margin` added at its end. Sorted, without overlaps.
+[[nodiscard]] std::vector<Window> disturbed_periods(const History& history, Duration margin);
+
+// A time limit that begins at `from` starts anew at the end of each period that it reaches. `periods` is sorted.
+[[nodiscard]] Instant limit_counts_from(const std::vector<Window>& periods, Instant from, Duration limit);
+
+// A time limit that is suspended around faults.
+struct FaultGrace {
+  Duration usual_limit{};
+  std::function<std::vector<Window>(const History&)> periods;  // sorted
+};
+
+}  // namespace chamber

@@ -1,0 +1,231 @@
+#include "harness/check/roles.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "harness/check/exemptions.h"
+#include "harness/check/run_facts.h"
+
+namespace chamber {
+namespace {
+
+// Who holds a role at a moment, "" for nobody.
+std::string_view holder(const History& history, std::string_view role, Instant at) {
+  std::string_view holder;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kRoleChange && event.subject == role && event.at <= at) holder = event.detail;
+  }
+  return holder;
+}
+
+// The first after a moment to be seen with a role who is not `other_than`; null when nobody was.
+const Event* next_holder(const History& history, std::string_view role, Instant at, std::string_view other_than) {
+  const auto seen = std::find_if(history.events.begin(), history.events.end(), [&](const Event& event) {
+    return event.kind == EventKind::kRoleChange && event.subject == role && event.at > at && !event.detail.empty() &&
+           event.detail != other_than;
+  });
+  return seen == history.events.end() ? nullptr : &*seen;
+}
+
+// The periods in which no node held the role, of those that end after `since`.
+std::vector<Window> vacancies_of(const History& history, const std::string& role, Instant since) {
+  std::vector<Window> vacancies;
+  bool is_vacant = false;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kRoleChange || event.subject != role || event.detail.empty() == is_vacant) continue;
+    is_vacant = !is_vacant;
+    if (is_vacant) {
+      vacancies.push_back({event.at, std::max(event.at, history.complete_until), role});
+    } else {
+      vacancies.back().to = event.at;
+    }
+  }
+  std::erase_if(vacancies, [&](const Window& vacancy) { return vacancy.to <= since; });
+  return vacancies;
+}
+
+std::string vacancy_text(const History& history, const Window& vacancy) {
+  return fmt::format("no node was {} for {} from {}", vacancy.what, human(vacancy.to - vacancy.from),
+                     history.when(vacancy.from));
+}
+
+// The first long vacancy after a successor took the role and before the next fault.
+std::optional<Window> relapse_after(const History& history, const Event& change, Duration election) {
+  const std::vector<Window> faults = disturbing_faults(history);
+  const auto next = std::ranges::upper_bound(faults, change.at, {}, &Window::from);
+  const Instant until = next == faults.end() ? kNever : next->from;
+  for (const Window& vacancy : vacancies_of(history, change.subject, change.at)) {
+    if (std::min(vacancy.to, until) - vacancy.from > election) return vacancy;
+  }
+  return std::nullopt;
+}
+
+std::string no_successor_text(const History& history, const std::string& role, std::string_view before, Instant since) {
+  const std::vector<Window> vacancies = vacancies_of(history, role, since);
+  if (vacancies.empty()) return fmt::format("{} stayed {}", before, role);
+  const Window longest = std::ranges::max(vacancies, {}, [](const Window& one) { return one.to - one.from; });
+  return fmt::format("{}, and no node replaced {}", vacancy_text(history, longest), before);
+}
+
+// A fault that is done in a moment, such as a crash, is undone right after its proof and sets no deadline.
+Instant failover_deadline(const History& history, const Window& fault, const RolesChangedOptions& options) {
+  const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
+  const Event* const undo = event_of(history, fault, EventKind::kFaultUndo);
+  const bool lasts = proof != nullptr && undo != nullptr && undo->at - proof->at >= std::chrono::seconds(1);
+  return std::min(options.within ? fault.from + *options.within : kNever,
+                  lasts && options.before_fault_ends ? fault.to : kNever);
+}
+
+Duration longest_of(const std::map<const Event*, Duration>& times) {
+  Duration longest{};
+  for (const auto& [change, time] : times) longest = std::max(longest, time);
+  return longest;
+}
+
+// A fault, and the first change of the role after its start.
+struct Failover {
+  const Window* fault = nullptr;
+  std::string_view before;
+  const Event* change = nullptr;
+
+  // The subject of a fault ends with the nodes that it hits: "kill vault-0, vault-1".
+  [[nodiscard]] bool hits_holder() const {
+    return !before.empty() && (fault->what.ends_with(fmt::format(" {}", before)) ||
+                               fault->what.find(fmt::format(" {},", before)) != std::string::npos ||
+                               fault->what.find(fmt::format(" {} ", before)) != std::string::npos);
+  }
+};
+
+// Where one of the faults before a change hit the role's holder, the others did not cause it and give it no more time.
+std::vector<Failover> failovers_of(const History& history, const std::vector<Window>& faults, const std::string& role) {
+  std::vector<Failover> failovers;
+  std::set<const Event*> caused;
+  for (const Window& fault : faults) {
+    std::string_view before = holder(history, role, fault.from);
+    if (before.empty()) {
+      const Event* const first = next_holder(history, role, fault.from, "");
+      if (first != nullptr) before = first->detail;
+    }
+    failovers.push_back({&fault, before, next_holder(history, role, fault.from, before)});
+    if (failovers.back().hits_holder()) caused.insert(failovers.back().change);
+  }
+  std::erase_if(failovers, [&](const Failover& one) { return !one.hits_holder() && caused.contains(one.change); });
+  return failovers;
+}
+
+// The periods in which a fault keeps the holder from answering that it has the role.
+std::vector<Window> holder_away(const History& history, std::string_view node, const RolesKeptOptions& options) {
+  std::vector<Window> periods = disturbing_faults(history);
+  std::erase_if(periods, [&](const Window& fault) {
+    const auto is_its_kind = [&](const std::string& kind) { return is_of_kind(fault, kind); };
+    return !Failover{&fault, node}.hits_holder() || std::ranges::any_of(options.link_faults, is_its_kind);
+  });
+  for (Window& period : periods) period.to += options.restart;
+  return periods;
+}
+
+}  // namespace
+
+CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options) {
+  const std::string& role = options.role;
+  CheckResult result;
+  result.check = fmt::format("roles_changed {}", role);
+  const std::vector<Window> faults = fault_windows(history);
+  if (faults.empty()) {
+    result.summary = "no fault started";
+    return result;
+  }
+  // A fault that found no target names no node, so it may be missing from the failovers.
+  bool can_tell = std::ranges::count(history.events, EventKind::kFaultNotProved, &Event::kind) == 0;
+  std::string relapse;
+  std::set<const Event*> in_time;
+  std::map<const Event*, Duration> took;  // since the last fault before it
+  const std::vector<Failover> failovers = failovers_of(history, faults, role);
+  for (const auto& [cause, before, change] : failovers) {
+    const Window& fault = *cause;
+    const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));
+    can_tell = can_tell && !before.empty() && event_of(history, fault, EventKind::kFaultProved) != nullptr;
+    if (before.empty()) {
+      result.evidence.push_back(fmt::format("{}: no node was seen as {}", which, role));
+    } else if (change == nullptr) {
+      result.evidence.push_back(fmt::format("{}: {}", which, no_successor_text(history, role, before, fault.from)));
+    } else if (const auto vacancy = relapse_after(history, *change, options.election)) {
+      relapse = fmt::format("{} took over, but then {}", change->detail, vacancy_text(history, *vacancy));
+      result.evidence.push_back(fmt::format("{}: {}", which, relapse));
+    } else {
+      const bool late = change->at > failover_deadline(history, fault, options);
+      if (!late) in_time.insert(change);
+      took[change] = change->at - fault.from;
+      result.evidence.push_back(fmt::format("{}: {} was {}, then {} from {}{}", which, before, role, change->detail,
+                                            history.when(change->at), late ? ", too late" : ""));
+    }
+  }
+  if (!relapse.empty()) {
+    result.summary = relapse;
+  } else if (in_time.size() >= options.times) {
+    result.judgement = Judgement::kPass;
+    result.summary = fmt::format("{} moved", role);
+    std::erase_if(took, [&](const auto& failover) { return !in_time.contains(failover.first); });
+  } else if (took.empty()) {
+    result.summary = fmt::format("{} was not seen to move", role);
+  } else if (took.size() < options.times) {
+    result.summary = fmt::format("{} moved {} of {} times", role, took.size(), options.times);
+  } else {
+    const bool too_slow = options.within && longest_of(took) > *options.within;
+    result.summary = fmt::format("{} moved too late: {}", role,
+                                 too_slow ? "not within " + human(*options.within) : "only after the fault ended");
+  }
+  // Faults that hit only other nodes did not put the failover to the test.
+  const auto hits_others = [](const Failover& one) {
+    return one.change == nullptr && !one.hits_holder() && one.fault->what.find(' ') != std::string::npos;
+  };
+  can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
+  if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
+  if (options.within && took.size() >= options.times) {
+    const Duration slowest = longest_of(took);
+    result.budget = Budget{result.check, seconds(*options.within), seconds(slowest), "s", options.source, true};
+  }
+  return result;
+}
+
+CheckResult check_roles_kept(const History& history, const RolesKeptOptions& options) {
+  constexpr Duration kMissedPolls = std::chrono::seconds(3);
+  const std::string& role = options.role;
+  CheckResult result;
+  result.check = fmt::format("roles_kept {}", role);
+  const std::vector<Window> faults = fault_windows(history);
+  if (faults.empty()) {
+    result.summary = "no fault started";
+    return result;
+  }
+  const std::string_view before = holder(history, role, faults.front().from);
+  if (before.empty()) {
+    result.summary = fmt::format("no node was seen as {} before the first fault", role);
+    return result;
+  }
+  result.judgement = Judgement::kPass;
+  result.summary = no_successor_text(history, role, before, faults.front().from);
+  const std::vector<Window> away = holder_away(history, before, options);
+  for (const Window& vacancy : vacancies_of(history, role, faults.front().from)) {
+    const bool is_over = vacancy.to < history.complete_until;
+    if (vacancy.to - (is_over ? limit_counts_from(away, vacancy.from, kMissedPolls) : vacancy.from) <= kMissedPolls)
+      continue;
+    result.judgement = Judgement::kFail;
+    result.summary = fmt::format("{} did not stay with {}", role, before);
+    result.evidence.push_back(vacancy_text(history, vacancy));
+  }
+  for (const Event& event : history.events) {
+    const bool moved = event.kind == EventKind::kRoleChange && event.subject == role &&
+                       event.at > faults.front().from && !event.detail.empty() && event.detail != before;
+    if (!moved) continue;
+    result.judgement = Judgement::kFail;
+    result.summary = fmt::format("{} did not stay with {}", role, before);
+    result.evidence.push_back(fmt::format("{} had it from {}", event.detail, history.when(event.at)));
+  }
+  return result;
+}
+
+}  // namespace chamber
