@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "fixtures/servers/version.h"
+#include "harness/check/before_fault.h"
 #include "scenarios/language/scenario.h"
 
 namespace chamber {
@@ -39,7 +40,7 @@ std::string version_of_server(const std::string& server, const std::vector<RunRe
 }
 
 bool explains(const KnownDefect& defect, const CheckResult& result) {
-  if (!defect.affected || result.judgement != Judgement::kFail) return false;
+  if (!defect.affected || result.judgement != Judgement::kFail || failed_before_fault(result)) return false;
   return std::ranges::any_of(defect.checks,
                              [&](const std::string& name) { return language::names_check(name, result.check); });
 }
@@ -76,6 +77,9 @@ DefectFinding finding_of(const KnownDefect& defect, const Report& report) {
   }
   if (is_reproduced(defect, report.verdict)) {
     return finding(DefectOutcome::kReproduced, "A check of a known defect failed on " + ran);
+  }
+  if (defect.affected && std::ranges::any_of(report.verdict.results, failed_before_fault)) {
+    return finding(DefectOutcome::kNotReproduced, "A known defect does not explain a failure before its fault");
   }
   if (defect.affected) {
     return finding(DefectOutcome::kNotReproduced, "A known defect was not reproduced in this run on " + ran);

@@ -7,6 +7,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "harness/check/before_fault.h"
 #include "matrix/run/outcome.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/matrix/test_matrices.h"
@@ -114,6 +115,10 @@ TEST_F(KnownDefects, DoNotCoverAnyOtherFailure) {
   const std::vector<std::function<void()>> others = {
       [&] { add_check("no_lost_acks vault.register2", Judgement::kFail); },
       [&] { add_check("outage vault.register", Judgement::kFail); },
+      [&] {
+        CheckResult& failed = report_.verdict.results.back();
+        failed = noting_failure_before({"lose_power"}, {failed.check, [&](const History&) { return failed; }}).run({});
+      },
       [&] { report_.record.cleanup->ok = false; },
       [&] { report_.record.incomplete = "interrupted"; },
       [&] { report_.record.broken_on_purpose = true; },

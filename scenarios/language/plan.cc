@@ -244,6 +244,7 @@ void visit_settings(P& plan, const Visit& visit) {
     visit(path + ".checks", defect.checks);
     visit(path + ".about", defect.about);
     if (defect.upstream) visit(path + ".upstream", *defect.upstream);
+    if (defect.after) visit(path + ".after", *defect.after);
   }
 }
 

@@ -235,7 +235,10 @@ Shape<std::vector<KnownDefect>> known_defects_shape() {
           .required("checks", &KnownDefect::checks, document::list_of(any, "a list of checks", 1, kMostEntries),
                     "The checks that the defect fails, each a kind or a kind and its subject.")
           .required("about", &KnownDefect::about, any, "The defect, in one sentence.")
-          .optional("upstream", &KnownDefect::upstream, any, "The upstream issue, such as minio/minio#18395.");
+          .optional("upstream", &KnownDefect::upstream, any, "The upstream issue, such as minio/minio#18395.")
+          .optional("after", &KnownDefect::after, any,
+                    "The fault that triggers the defect, such as lose_power. Earlier failures are not excused. "
+                    "Default: the first fault.");
   return document::list_of(one, "a list of known defects", 0, kMostEntries);
 }
 

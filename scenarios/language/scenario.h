@@ -68,6 +68,7 @@ struct KnownDefect {
   Located<std::vector<std::string>> checks;           // the checks that it fails; see names_check()
   Located<std::string> about;                         // one sentence
   std::optional<Located<std::string>> upstream = {};  // "minio/minio#18395"
+  std::optional<Located<std::string>> after = {};     // the kind of fault that triggers it; none: any
 };
 
 // An invariant that is reported, but does not count toward the verdict.

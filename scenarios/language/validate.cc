@@ -82,6 +82,11 @@ class Validation {
       if (const auto versions = servers::Constraint::parse(*defect.versions); !versions) {
         mistakes_.add(defect.versions.source, versions.error().message());
       }
+      if (defect.after && vocabulary_.fault(**defect.after) == nullptr) {
+        mistakes_.add(defect.after->source,
+                      fmt::format("there is no fault {}; write the `do` of the fault that triggers the defect",
+                                  quote(**defect.after)));
+      }
       // A file that extends another one inherits its defects, also those of a workload that it does not run.
       Located<std::vector<std::string>> checks = defect.checks;
       std::erase_if(checks.value, [this](const std::string& name) { return is_check_of_a_workload(name); });

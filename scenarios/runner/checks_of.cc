@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "harness/check/before_fault.h"
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
@@ -112,6 +113,16 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
   return checks;
 }
 
+// A known defect explains only what comes after its fault.
+void limit_known_defects(const language::Plan& plan, Check& check) {
+  std::vector<std::string> faults;
+  for (const language::KnownDefect& defect : plan.known_defects) {
+    const auto names_it = [&](const std::string& name) { return language::names_check(name, check.name); };
+    if (std::ranges::any_of(*defect.checks, names_it)) faults.push_back(defect.after ? **defect.after : "");
+  }
+  if (!faults.empty()) check = noting_failure_before(faults, std::move(check));
+}
+
 }  // namespace
 
 Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudgets& budgets,
@@ -143,6 +154,7 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
                         return check_enough_operations(history, workload, least);
                       }});
   }
+  for (Check& check : checks) limit_known_defects(plan, check);
   return checks;
 }
 

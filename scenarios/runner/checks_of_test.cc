@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <set>
+
+#include "harness/check/before_fault.h"
 #include "harness/check/testing/test_histories.h"
 #include "scenarios/words/words.h"
 
@@ -55,6 +58,32 @@ TEST(Noticed, IsWhatFailedAsItMust) {
   EXPECT_EQ(of({"outage", "no_lost_acks"}).judgement, Judgement::kFail);
   EXPECT_EQ(of({"linearizable identity.token", "outage", "linear", "linearizable"}).missed,
             (std::vector<std::string>{"linearizable identity.token", "outage", "linear"}));
+}
+
+TEST(ChecksOf, AKnownDefectCoversOnlyFailuresAfterItsFault) {
+  const auto plan = language::make_plan({.file = "scenarios/defects/objectstore-all-lose-power.yaml"},
+                                        language::standard_vocabulary());
+  const std::vector<Check> checks = checks_of(plan.value(), {}, {}).value();
+  const auto check = std::ranges::find(checks, "no_stale_reads objectstore.put_get", &Check::name);
+  ASSERT_NE(check, checks.end());
+  const auto is_early = [&](const std::set<std::uint32_t>& stale_at, const char* fault) {
+    HistoryBuilder builder;
+    for (std::uint32_t at = 10; at < 9000; at += 10) {
+      builder.add("objectstore.put_get", 0, Function::kWrite, 0, at, at, at + 2, Outcome::kOk);
+      builder.add("objectstore.put_get", 1, Function::kRead, 0, stale_at.contains(at) ? 10 : at, at + 4, at + 6,
+                  Outcome::kOk);
+    }
+    History history = builder.history();
+    history.events.push_back({history.operations.front().start, EventKind::kFaultStart, "delay objectstore-0", ""});
+    history.events.push_back({history.operations.at(1000).end, EventKind::kFaultStart, fault, ""});
+    const CheckResult found = check->run(history);
+    EXPECT_EQ(found.judgement, Judgement::kFail);
+    return failed_before_fault(found);
+  };
+  EXPECT_FALSE(is_early({7000}, "lose_power objectstore-0"));
+  EXPECT_TRUE(is_early({1000}, "lose_power objectstore-0"));
+  EXPECT_TRUE(is_early({1000, 7000, 7100, 7200, 7300}, "lose_power objectstore-0"));
+  EXPECT_TRUE(is_early({7000}, "kill objectstore-0"));
 }
 
 }  // namespace

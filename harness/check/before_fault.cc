@@ -1,0 +1,71 @@
+#include "harness/check/before_fault.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+namespace chamber {
+namespace {
+
+constexpr std::string_view kFailedBeforeFault = "it failed without the fault of the known defect";
+
+// Checks that can judge the beginning of a history. The others wait for something, such as a failover.
+constexpr std::array kPrefixChecksOfData{
+    "linearizable", "no_lost_acks", "no_stale_reads", "staleness", "monotonic_reads",  "valid_reads",  "set_full",
+    "isolation",    "list-append",  "rw-register",    "bank",      "credentials_live", "tokens_valid", "upheld"};
+constexpr std::array kPrefixChecksOfService{"outage", "availability", "errors", "latency", "served_again"};
+
+bool has_first_word(std::string_view text, std::string_view word) {
+  return text.substr(0, text.find(' ')) == word;
+}
+
+// A write that is still open may be visible already, but has not failed to be served.
+History history_until(History history, Instant cut, bool keeps_open_writes) {
+  std::erase_if(history.operations, [&](const Operation& one) {
+    return one.start >= cut || (one.end >= cut && (!keeps_open_writes || one.function == Function::kRead));
+  });
+  for (Operation& one : history.operations) {
+    if (one.end >= cut) one.outcome = Outcome::kUnknown;
+  }
+  std::erase_if(history.probes, [&](const Operation& one) { return one.end >= cut; });
+  std::erase_if(history.events, [&](const Event& one) { return one.at >= cut && one.kind != EventKind::kLoadEnd; });
+  for (Event& one : history.events) one.at = std::min(one.at, cut);
+  history.complete_until = cut;
+  return history;
+}
+
+// Empty when the fault may be the cause.
+std::string failure_before(const std::vector<std::string>& kinds, const Check& check, const History& history) {
+  const bool any_kind = std::ranges::count(kinds, "") > 0;
+  const auto fault = std::ranges::find_if(history.events, [&](const Event& event) {
+    const auto is_its_kind = [&](const std::string& kind) { return has_first_word(event.subject, kind); };
+    return event.kind == EventKind::kFaultStart && (any_kind || std::ranges::any_of(kinds, is_its_kind));
+  });
+  if (fault == history.events.end()) return any_kind ? "" : fmt::format("there was no {}", fmt::join(kinds, " or "));
+  const auto is_the_check = [&](const char* kind) { return has_first_word(check.name, kind); };
+  const bool is_of_data = std::ranges::any_of(kPrefixChecksOfData, is_the_check);
+  if (!is_of_data && std::ranges::none_of(kPrefixChecksOfService, is_the_check)) return "";
+  const CheckResult early = check.run(history_until(history, fault->at, is_of_data));
+  return early.judgement == Judgement::kFail ? fmt::format("before {}, {}", fault->subject, early.summary) : "";
+}
+
+}  // namespace
+
+Check noting_failure_before(const std::vector<std::string>& kinds, Check check) {
+  check.run = [kinds, plain = check](const History& history) {
+    CheckResult result = plain.run(history);
+    if (result.judgement != Judgement::kFail) return result;
+    if (const std::string early = failure_before(kinds, plain, history); !early.empty())
+      result.evidence.insert(result.evidence.begin(), fmt::format("{}: {}", kFailedBeforeFault, early));
+    return result;
+  };
+  return check;
+}
+
+bool failed_before_fault(const CheckResult& result) {
+  return std::ranges::any_of(result.evidence,
+                             [](const std::string& line) { return line.starts_with(kFailedBeforeFault); });
+}
+
+}  // namespace chamber
