@@ -9,6 +9,7 @@
 #include "fixtures/servers/version.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/language/error_classes.h"
+#include "scenarios/language/futile_checks.h"
 
 namespace chamber::language {
 namespace {
@@ -123,6 +124,8 @@ class Validation {
         mistakes_.add(
             check.subject.source,
             fmt::format("{} can't pass without a fault; add one to `faults`, or remove the check", spec.name));
+      } else if (const std::string why = why_futile(check, scenario_, vocabulary_); !why.empty()) {
+        mistakes_.add(check.subject.source, fmt::format("{} {} can't pass: {}", spec.name, *check.subject, why));
       }
       std::string identity = fmt::format("{} {}", check.kind, *check.subject);
       for (const auto& [name, value] : check.parameters.all()) identity += fmt::format(" {}={}", name, to_text(*value));

@@ -8,7 +8,7 @@
 
 namespace chamber::mutants {
 
-Result<std::vector<Mutant>> test_mutants(const language::Plan& plan) {
+Result<MutationResult> test_mutants(const language::Plan& plan) {
   const HealthyRun run = CHAMBER_TRY(simulate(plan));
   const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan, run.budgets, {}));
   for (const CheckResult& result : run_checks(run.history, checks).results) {
@@ -23,16 +23,19 @@ Result<std::vector<Mutant>> test_mutants(const language::Plan& plan) {
       std::ranges::move(made, std::back_inserter(mutators));
     }
   }
-  std::vector<Mutant> mutants;
+  MutationResult mutants;
   for (const Mutator& mutator : mutators) {
     History history = run.history;
-    if (!mutator.apply(history)) continue;
+    if (!mutator.apply || !mutator.apply(history)) {
+      mutants.not_applied.push_back({mutator.name, mutator.subject, mutator.why_not_applied});
+      continue;
+    }
     const Verdict verdict = run_checks(history, checks);
     Mutant mutant{mutator.name, mutator.subject, mutator.about, mutator.advice, verdict.overall, {}};
     for (const CheckResult& result : verdict.results) {
       if (result.judgement == Judgement::kFail) mutant.failed_checks.push_back(result.check);
     }
-    mutants.push_back(std::move(mutant));
+    mutants.applied.push_back(std::move(mutant));
   }
   return mutants;
 }

@@ -21,7 +21,18 @@ struct Mutant {
   [[nodiscard]] bool killed() const { return verdict == Judgement::kFail; }
 };
 
+struct UnappliedMutant {
+  std::string name;
+  std::string subject;
+  std::string reason;
+};
+
+struct MutationResult {
+  std::vector<Mutant> applied;
+  std::vector<UnappliedMutant> not_applied;
+};
+
 // kInput when the plan's checks do not pass the healthy history: then a failed mutant would prove nothing.
-[[nodiscard]] Result<std::vector<Mutant>> test_mutants(const language::Plan& plan);
+[[nodiscard]] Result<MutationResult> test_mutants(const language::Plan& plan);
 
 }  // namespace chamber::mutants

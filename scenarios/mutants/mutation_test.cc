@@ -16,7 +16,7 @@ std::vector<Mutant> mutants_of(const Result<language::Plan>& plan) {
   if (!plan) return {};
   const auto mutants = test_mutants(*plan);
   EXPECT_TRUE(mutants) << mutants.error().message();
-  return mutants.value_or(std::vector<Mutant>{});
+  return mutants.value_or(MutationResult{}).applied;
 }
 
 TEST(Mutation, NamesTheDefectsThatAScenarioWithoutLimitsMisses) {

@@ -25,7 +25,8 @@ struct Mutator {
 [[nodiscard]] Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language::LoadEntry& load);
 
 // One kind of operation stalls or is always refused; service returns late, flaps or never returns. An outage is a
-// quarter and a second longer than the plan's limits allow, or 10 s where it has none.
+// quarter and a second longer than the plan's limits allow, or 10 s where it has none. The mutant "down for the whole
+// fault" is sized by the fault instead: clients that never move to the remaining nodes.
 [[nodiscard]] Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const language::LoadEntry& load);
 
 // No node takes over a role until the fault that took its holder has ended, and `within` or the load is over.

@@ -1,9 +1,11 @@
 #include <algorithm>
 #include <optional>
 
+#include "harness/cell/target_list.h"
 #include "harness/check/service/errors.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/mutants/mutator.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::mutants {
 namespace {
@@ -72,6 +74,7 @@ Duration beyond(Duration limit) {
 struct Allowance {
   std::vector<Duration> at_once;
   std::vector<Duration> in_total;
+  std::optional<Duration> outage;  // the tightest limit of an `outage` check
 };
 
 // Faults that start within 2 s of each other cause one outage.
@@ -96,6 +99,7 @@ Result<Allowance> allowance_of(const HealthyRun& run, const std::string& load, D
       const Duration longest = CHAMBER_TRY(limit("at_most")).at_most;
       const bool has_total = check.parameters.find("total") != nullptr;
       allowance.at_once.push_back(longest);
+      allowance.outage = std::min(allowance.outage.value_or(longest), longest);
       allowance.in_total.push_back(has_total ? CHAMBER_TRY(limit("total")).at_most : longest * count_incidents(plan));
       continue;
     }
@@ -140,16 +144,64 @@ Instant end_of_outage(const std::vector<const Operation*>& operations, Instant f
   return latest;
 }
 
-// None when the load is too short to be down for longer than its checks allow in total.
-std::optional<Mutator> flapping(const LoadEntry& load, const Allowance& allowance, Instant from, Instant until) {
+Mutator not_applied(std::string name, std::string subject, std::string reason) {
+  return {std::move(name), std::move(subject), "", "", {}, std::move(reason)};
+}
+
+// Whether the fault disables a node that the load uses, and leaves others that could serve instead.
+bool calls_for_failover(const Plan& plan, const FaultEntry& fault, const LoadEntry& load) {
+  const language::FaultSpec& spec = *language::standard_vocabulary().fault(*fault.kind);
+  const bool exhausts = std::ranges::any_of(spec.requirements, [](const Requirement& needed) {
+    return needed.capability == Capability::kMemoryLimits || needed.capability == Capability::kDiskFaults;
+  });
+  if (!fault.length || !fault.target || fault.parameters.find("to") != nullptr || !(spec.stops_service || exhausts))
+    return false;
+  const std::string& target = **fault.target;
+  const std::string component = component_named_by(target);
+  const bool expects_none = std::ranges::any_of(plan.checks, [&](const CheckEntry& check) {
+    return (check.kind == "roles_kept" && *check.subject == target) ||
+           (check.kind == "refused" && *check.subject == *load.name());
+  });
+  if (expects_none || plan.stack.nodes(component) < 2 || target.ends_with(".all") || target.ends_with(".majority"))
+    return false;
+  const language::WorkloadSpec& workload = *language::standard_vocabulary().workload(*load.workload);
+  const std::vector<std::string>& needs = language::standard_vocabulary().component(workload.component)->needs;
+  return spec.takes_kubernetes_node || component == workload.component || component == workload.stores_in ||
+         component == workload.through || std::ranges::count(needs, component) > 0;
+}
+
+// The clients do not fail over, whatever the servers do. Service returns with the node.
+Mutator down_for_whole_fault(const HealthyRun& run, const FaultEntry& fault, const std::string& load,
+                             const Allowance& allowance) {
+  const char* const name = "down for the whole fault";
+  if (!allowance.outage)
+    return not_applied(name, load, "the load has no `outage` check, so a missing failover is not measured");
+  if (**fault.length < *allowance.outage + kSecond) {
+    return not_applied(name, load,
+                       fmt::format("{} lasts {} and `outage` allows {}, so clients that do not fail over can pass; "
+                                   "make the fault at least 1s longer than the limit",
+                                   fault.name(), human(**fault.length), human(*allowance.outage)));
+  }
+  const Selection down{load, run.history.origin + *fault.at, run.history.origin + fault.end()};
+  return {name, load, fmt::format("service is down until {} ends", fault.name()),
+          "lengthen the fault, or raise the rate of a slow load",
+          [down](History& history) { return refuse(history, down); }};
+}
+
+Mutator flapping(const LoadEntry& load, const Allowance& allowance, Instant from, Instant until) {
   const auto gap = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / load.rate->per_second()));
   const Duration shortest = allowance.at_once.empty() ? kOutageWithoutLimit : std::ranges::min(allowance.at_once);
   const Duration down = std::max(std::min(shortest / 2, 3 * kSecond), std::max(2 * gap, kSecond / 4));
   const Duration up = std::max(kSecond, 6 * gap);
   const std::int64_t times = (until - from) / (down + up);
   const Duration allowed = allowance.in_total.empty() ? Duration{} : std::ranges::min(allowance.in_total);
-  if (times < 2 || down * times <= beyond(allowed)) return std::nullopt;
   const std::string name = *load.name();
+  if (times < 2 || down * times <= beyond(allowed)) {
+    return not_applied(
+        "flaps", name,
+        fmt::format("the load has room for {} of short outages, which is not clearly more than the {} allowed in total",
+                    human(down * times), human(allowed)));
+  }
   return Mutator{"flaps", name, fmt::format("service is down {} times for {}", times, human(down)),
                  "add `total` to {outage: " + name + "}", [=](History& history) {
                    for (std::int64_t i = 0; i < times; ++i) {
@@ -190,8 +242,10 @@ Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const LoadE
   const Selection late{name, from, end_of_outage(operations, from, length, load_end)};
   mutators.push_back({"returns late", name, fmt::format("service is down for {}", human(late.to - from)), add_limit,
                       [late](History& history) { return refuse(history, late); }});
-  if (auto flaps = flapping(load, allowance, from, run.history.origin + *plan.duration))
-    mutators.push_back(*std::move(flaps));
+  mutators.push_back(flapping(load, allowance, from, run.history.origin + *plan.duration));
+  for (const FaultEntry& fault : plan.faults) {
+    if (calls_for_failover(plan, fault, load)) mutators.push_back(down_for_whole_fault(run, fault, name, allowance));
+  }
   const Selection never{.load = name, .from = from, .with_final_reads = true};
   mutators.push_back({"never returns", name, "service stays down", keep_restored,
                       [never](History& history) { return refuse(history, never); }});
@@ -202,7 +256,14 @@ Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run) {
   std::vector<Mutator> mutators;
   for (const std::string& role : roles_of(run.plan)) {
     const std::vector<const FaultEntry*> faults = failovers_of(run.plan, role);
-    if (faults.empty()) continue;
+    if (faults.empty()) {
+      const auto aims_at_it = [&](const FaultEntry& fault) { return fault.target && **fault.target == role; };
+      if (std::ranges::any_of(run.plan.faults, aims_at_it))
+        mutators.push_back(not_applied(
+            "no failover", role,
+            "the scenario does not require the role to move; if it must, add {roles_changed: " + role + "}"));
+      continue;
+    }
     const Duration limit = CHAMBER_TRY(failover_limit(run, role));
     const auto apply = [&plan = run.plan, role, faults, limit](History& history) {
       std::erase_if(history.events, [&](const Event& event) {

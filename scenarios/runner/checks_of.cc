@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "harness/check/before_fault.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
@@ -50,11 +51,25 @@ Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
   return checks;
 }
 
+// What a fault excuses must still hold before it, and again soon after it.
+CheckResult enforce_between_faults(const Check& check, const History& history, CheckResult excused) {
+  constexpr Duration kSettling = std::chrono::seconds(5);
+  if (excused.judgement != Judgement::kFail) return excused;
+  CheckResult between = check_outside(history, disturbed_periods(history, kSettling), check.run);
+  if (between.judgement != Judgement::kFail) return excused;
+  between.evidence.push_back(excused.not_enforced + ", but that does not explain a violation away from the faults");
+  return between;
+}
+
 CheckResult judge_invariant(const language::Invariant& invariant, const Check& check, const History& history) {
   CheckResult result =
       invariant.rollback.empty() ? check.run(history) : check_around_rollback(history, invariant.rollback, check.run);
-  if (invariant.needs_replication && has_event(history, EventKind::kNote, kAsynchronousCommits)) {
+  if (!invariant.not_guaranteed.empty()) {
+    result.not_enforced = invariant.not_guaranteed;
+    if (invariant.holds_between_faults) return enforce_between_faults(check, history, std::move(result));
+  } else if (invariant.needs_replication && has_event(history, EventKind::kNote, kAsynchronousCommits)) {
     result.not_enforced = "this platform's PostgreSQL replicates asynchronously, which can lose acknowledged commits";
+    return enforce_between_faults(check, history, std::move(result));
   } else if (result.judgement == Judgement::kInconclusive && result.operations == 0) {
     // A load of reads alone, for example. A system that served nothing fails "service restored" instead.
     result.not_enforced = "the load has no operations that this check can use";
@@ -67,7 +82,8 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
                                    const std::stop_token& stop) {
   std::vector<Check> checks;
   for (const language::Invariant& invariant : language::invariants_of(plan)) {
-    const Result<std::vector<Check>> of_invariant = make_checks({invariant.check, plan, budgets, stop});
+    const Result<std::vector<Check>> of_invariant =
+        make_checks({invariant.check, plan, budgets, stop, invariant.grace_after_faults});
     if (!of_invariant) {
       // A run of version 0.3.0 or earlier saved only the budgets of the checks that it listed.
       checks.push_back({.name = invariant.check.kind + " " + *invariant.check.subject,
@@ -77,13 +93,14 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
                               result.summary = why;
                               return result;
                             },
-                        .not_enforced = invariant.not_guaranteed});
+                        .not_enforced = invariant.grace_after_faults ? "the run did not save its budget"
+                                                                     : invariant.not_guaranteed});
       continue;
     }
     for (const Check& made : *of_invariant) {
       Check& check = checks.emplace_back(made);
       check.run = [invariant, made](const History& history) { return judge_invariant(invariant, made, history); };
-      check.not_enforced = invariant.not_guaranteed;
+      if (!invariant.holds_between_faults) check.not_enforced = invariant.not_guaranteed;
     }
   }
   std::set<std::string> actions;

@@ -17,13 +17,13 @@ namespace {
 
 struct MutatedScenario {
   language::Plan plan;
-  Result<std::vector<mutants::Mutant>> mutants = {};
+  Result<mutants::MutationResult> mutants = {};
 
   [[nodiscard]] std::string name() const { return plan.family + "/" + *plan.name; }
   [[nodiscard]] std::ptrdiff_t killed() const {
-    return mutants ? std::ranges::count_if(*mutants, &mutants::Mutant::killed) : 0;
+    return mutants ? std::ranges::count_if(mutants->applied, &mutants::Mutant::killed) : 0;
   }
-  [[nodiscard]] std::ptrdiff_t survived() const { return mutants ? std::ssize(*mutants) - killed() : 0; }
+  [[nodiscard]] std::ptrdiff_t survived() const { return mutants ? std::ssize(mutants->applied) - killed() : 0; }
 };
 
 Result<std::vector<MutatedScenario>> scenarios_to_mutate(const SelftestCommandOptions& options) {
@@ -62,13 +62,16 @@ nlohmann::json mutants_json(const MutatedScenario& scenario) {
     out["error"] = scenario.mutants.error().message();
     return out;
   }
-  for (const mutants::Mutant& mutant : *scenario.mutants) {
+  for (const mutants::Mutant& mutant : scenario.mutants->applied) {
     out["mutants"].push_back({{"mutant", mutant.name},
                               {"of", mutant.subject},
                               {"about", mutant.about},
                               {"verdict", to_string(mutant.verdict)},
                               {"failed_checks", mutant.failed_checks}});
   }
+  out["not_applied"] = nlohmann::json::array();
+  for (const mutants::UnappliedMutant& mutant : scenario.mutants->not_applied)
+    out["not_applied"].push_back({{"mutant", mutant.name}, {"of", mutant.subject}, {"reason", mutant.reason}});
   return out;
 }
 
@@ -77,11 +80,13 @@ std::string mutants_text(const MutatedScenario& scenario) {
     return fmt::format("{:56} not tested: {}\n", scenario.name(), scenario.mutants.error().message());
   std::string text =
       fmt::format("{:56} {:3} killed, {} survived\n", scenario.name(), scenario.killed(), scenario.survived());
-  for (const mutants::Mutant& mutant : *scenario.mutants) {
+  for (const mutants::Mutant& mutant : scenario.mutants->applied) {
     if (mutant.killed()) continue;
     text += fmt::format("  survived: {}, {}: {} (verdict: {}); {}\n", mutant.subject, mutant.name, mutant.about,
                         to_string(mutant.verdict), mutant.advice);
   }
+  for (const mutants::UnappliedMutant& mutant : scenario.mutants->not_applied)
+    text += fmt::format("  not applied: {}, {}: {}\n", mutant.subject, mutant.name, mutant.reason);
   return text;
 }
 
@@ -96,17 +101,20 @@ int mutants_command(const SelftestCommandOptions& options) {
   std::ptrdiff_t killed = 0;
   std::ptrdiff_t survived = 0;
   std::ptrdiff_t untested = 0;
+  std::size_t not_applied = 0;
   nlohmann::json out = nlohmann::json::array();
   std::string text;
   for (const MutatedScenario& scenario : *scenarios) {
     killed += scenario.killed();
     survived += scenario.survived();
     untested += scenario.mutants ? 0 : 1;
+    not_applied += scenario.mutants ? scenario.mutants->not_applied.size() : 0;
     out.push_back(mutants_json(scenario));
     text += mutants_text(scenario);
   }
-  text += fmt::format("{} mutants killed, {} survived in {} scenarios; {} not tested; {}", killed, survived,
-                      std::ssize(*scenarios) - untested, untested, human(now() - started));
+  text +=
+      fmt::format("{} mutants killed, {} survived in {} scenarios; {} not tested; {} mutants not applied; {}", killed,
+                  survived, std::ssize(*scenarios) - untested, untested, not_applied, human(now() - started));
   std::puts(options.common.json ? out.dump(2).c_str() : text.c_str());
   if (survived > 0) return exit_code(Judgement::kFail);
   return exit_code(untested > 0 ? Judgement::kInconclusive : Judgement::kPass);

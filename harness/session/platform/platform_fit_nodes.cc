@@ -24,6 +24,8 @@ std::string first_mistake_of(const language::Plan& plan) {
   scenario.load = plan.load;
   scenario.faults = plan.faults;
   scenario.duration = plan.duration;
+  scenario.settle = plan.settle;
+  scenario.within_tolerance = plan.within_tolerance;
   scenario.checks = plan.checks;
   document::Mistakes mistakes;
   language::validate(scenario, plan.stack, language::standard_vocabulary(), mistakes);

@@ -1,0 +1,96 @@
+#include "scenarios/language/futile_checks.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/language/invariant.h"
+
+namespace chamber::language {
+namespace {
+
+// Zero for a named budget, and for a parameter that the check does not have.
+Duration fixed_time(const CheckEntry& check, const char* parameter) {
+  const auto* const written = check.parameters.find(parameter);
+  if (written == nullptr) return {};
+  if (const auto* const time = std::get_if<Duration>(&written->value)) return *time;
+  const auto* const budget = std::get_if<Budget>(&written->value);
+  return budget != nullptr && budget->name.empty() ? budget->fixed : Duration::zero();
+}
+
+std::string why_nothing_is_upheld(const CheckEntry& check, const Scenario& scenario, const Vocabulary& vocabulary) {
+  std::string why;
+  for (const FaultEntry& fault : scenario.faults) {
+    if (*fault.kind != *check.subject) continue;
+    const auto& why_no_findings = vocabulary.fault(*fault.kind)->why_no_findings;
+    why = why_no_findings ? why_no_findings(fault.parameters, fault.end() - *fault.at) : "";
+    if (why.empty()) break;
+  }
+  return why;
+}
+
+std::string why_no_loss_is_measured(const CheckEntry& check, const Scenario& scenario, bool has_fixed_times) {
+  const std::string kind = text_of(check.parameters, "by");
+  const auto is_it = [&](const FaultEntry& fault) { return *fault.kind == kind; };
+  if (const auto count = std::ranges::count_if(scenario.faults, is_it); count != 1) {
+    return fmt::format("it needs exactly one {}, and the scenario has {}; keep one, or name another kind in `by`", kind,
+                       count);
+  }
+  const Duration at = *std::ranges::find_if(scenario.faults, is_it)->at;
+  if (!has_fixed_times || at > fixed_time(check, "at_most")) return "";
+  return fmt::format("{} starts at {}, when no write is older than `at_most`; start it later", kind,
+                     document::to_text(at));
+}
+
+std::string why_nothing_is_refused(const CheckEntry& check, const Scenario& scenario) {
+  Duration longest{};
+  for (const FaultEntry& fault : scenario.faults) longest = std::max(longest, fault.end() - *fault.at);
+  if (longest > fixed_time(check, "after")) return "";
+  return fmt::format("`after` is {} and the longest fault lasts {}; write a fault with a longer `for`",
+                     text_of(check.parameters, "after"), document::to_text(longest));
+}
+
+std::string why_no_period_is_quiet(const CheckEntry& check, const Scenario& scenario, const Vocabulary& vocabulary) {
+  const Duration within = fixed_time(check, "within");
+  for (const FaultEntry& fault : scenario.faults) {
+    const auto interrupts = [&](const FaultEntry& other) {
+      return other.end() > fault.end() && *other.at <= fault.end() + within &&
+             !vocabulary.fault(*other.kind)->only_observes;
+    };
+    if (fault.end() + within < *scenario.duration && std::ranges::none_of(scenario.faults, interrupts)) return "";
+  }
+  return "no time without a fault is longer than `within`; raise `duration`";
+}
+
+std::string why_no_operation_counts(const CheckEntry& check, const Scenario& scenario) {
+  if (text_of(check.parameters, "when") == "fault" && scenario.faults.empty())
+    return "it has `when: fault`, and the scenario has no fault; add one, or remove `when`";
+  const auto load = std::ranges::find(scenario.load, *check.subject, [](const LoadEntry& one) { return *one.name(); });
+  if (load != scenario.load.end() && text_of(check.parameters, "what") == "writes" &&
+      text_of(load->parameters, "reads") == "100%")
+    return "it has `what: writes`, and the load only reads; lower `reads`, or remove `what`";
+  return "";
+}
+
+}  // namespace
+
+std::string why_futile(const CheckEntry& check, const Scenario& scenario, const Vocabulary& vocabulary) {
+  if (std::string why = why_no_operation_counts(check, scenario); !why.empty()) return why;
+  const auto stops_clock = [&](const FaultEntry& fault) { return vocabulary.fault(*fault.kind)->stops_clock; };
+  const bool has_fixed_times = !*scenario.within_tolerance && std::ranges::none_of(scenario.faults, stops_clock);
+  if (check.kind == "upheld") return why_nothing_is_upheld(check, scenario, vocabulary);
+  if (check.kind == "lost_since") return why_no_loss_is_measured(check, scenario, has_fixed_times);
+  if (check.kind == "roles_changed" &&
+      check.parameters.get<std::int64_t>("times").value_or(1) > std::ssize(scenario.faults))
+    return "each fault counts for one failover, and there are fewer faults than `times`; add one, or lower `times`";
+  if (!has_fixed_times) return "";
+  if (check.kind == "refused") return why_nothing_is_refused(check, scenario);
+  if (check.kind == "served_again") return why_no_period_is_quiet(check, scenario, vocabulary);
+  if (check.kind == "throughput" && fixed_time(check, "over") > *scenario.duration)
+    return "the load is shorter than `over`; raise `duration`, or lower `over`";
+  if (check.kind == "staleness" && fixed_time(check, "at_most") > *scenario.duration + *scenario.settle)
+    return "no read can be older than `at_most` in so short a load; raise `duration`, or lower `at_most`";
+  return "";
+}
+
+}  // namespace chamber::language
