@@ -1,5 +1,5 @@
-# Runs a matrix in as many jobs as its plan asks for, joins what they found, and asks the gate about it. How a repository
-# calls it stands in ci/init/github.yml.
+# The reusable form of ci/init/github.yml, which installs a published package instead of building chamber.
+# Workflows that `chamber init` wrote before version 0.6 call it.
 name: matrix
 on:
   workflow_call:

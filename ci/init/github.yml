@@ -1,14 +1,158 @@
-# A pull request runs the matrix quick of .chamber/matrix, every night nightly, a tag release, which gate.yaml then judges.
+# Runs a matrix from .chamber/matrix: `quick` for a pull request, `nightly` every night, and `release` with its gate for a tag.
+# It builds chamber from git. Set these under Settings > Secrets and variables > Actions:
+#   CHAMBER_GIT_URL   variable: chamber's git address. Make it a secret if it contains a token.
+#   CHAMBER_GIT_REF   optional variable: a tag, a branch or a full commit ID. Without it, the default branch is built.
+#   CHAMBER_RESULTS   optional secret: a postgresql:// address that stores every result.
 name: chamber
 on:
   pull_request:
   push: {tags: ['v*']}
   schedule: [{cron: '17 1 * * *'}]
+  workflow_dispatch:
 permissions: {contents: read}
+defaults: {run: {shell: bash}}
+env:
+  MATRIX: ${{ github.event_name == 'schedule' && 'nightly' || github.ref_type == 'tag' && 'release' || 'quick' }}
+  JOBS: 0  # the number of shards; 0 lets the plan decide
+  CHAMBER_RESULTS: ${{ secrets.CHAMBER_RESULTS }}
+
 jobs:
-  chamber:
-    uses: OWNER/chamber/.github/workflows/matrix.yml@v0.6.0
-    with:
-      matrix: ${{ github.event_name == 'schedule' && 'nightly' || github.ref_type == 'tag' && 'release' || 'quick' }}
-      gate: ${{ github.ref_type == 'tag' }}
-    # secrets: {results: "${{ secrets.CHAMBER_RESULTS }}"}   # keeps every result: postgresql://…
+  # This job also fills the caches for the others.
+  plan:
+    runs-on: &runner ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      REF: ${{ vars.CHAMBER_GIT_REF }}
+    outputs:
+      commit: ${{ steps.source.outputs.commit }}
+      shards: ${{ steps.plan.outputs.shards }}
+    steps:
+      - &checkout
+        uses: actions/checkout@v6
+      - &source
+        id: source
+        name: Fetch chamber
+        env:
+          URL: ${{ secrets.CHAMBER_GIT_URL || vars.CHAMBER_GIT_URL }}
+        run: |
+          if [ -z "$URL" ]; then
+            echo "::error::Set the repository variable CHAMBER_GIT_URL to chamber's git address."
+            exit 1
+          fi
+          git init --quiet "$RUNNER_TEMP/chamber-source"
+          cd "$RUNNER_TEMP/chamber-source"
+          git fetch --quiet --depth 1 -- "$URL" "${REF:-HEAD}"
+          git checkout --quiet --detach FETCH_HEAD
+          commit=$(git rev-parse HEAD)
+          . /etc/os-release
+          echo "commit=$commit" >>"$GITHUB_OUTPUT"
+          echo "build=$ID$VERSION_ID-$(uname -m)-$commit" >>"$GITHUB_OUTPUT"
+      - &build-cache
+        uses: actions/cache@v5
+        with:
+          path: ${{ runner.temp }}/chamber
+          key: chamber-build-${{ steps.source.outputs.build }}
+      - &install
+        id: install
+        name: Install chamber
+        run: |
+          if [ -x "$RUNNER_TEMP/chamber/bin/chamber" ]; then
+            "$RUNNER_TEMP/chamber-source/ci/deps"  # the cached build still needs its libraries
+          else
+            "$RUNNER_TEMP/chamber-source/ci/install" "$RUNNER_TEMP/chamber"
+          fi
+          echo "$RUNNER_TEMP/chamber/bin" >>"$GITHUB_PATH"
+          # Ubuntu restricts the user namespaces that cells need. Lift that only on a runner that is discarded afterwards.
+          if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then
+            sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
+          fi
+      - &servers-cache
+        uses: actions/cache@v5
+        with:
+          path: ~/.cache/chamber
+          key: chamber-servers-${{ steps.source.outputs.build }}-${{ env.MATRIX }}-${{ hashFiles('.chamber/**/*.y*ml') }}
+          restore-keys: chamber-servers-${{ steps.source.outputs.build }}-
+      - &servers
+        id: servers
+        run: chamber servers get --for "$MATRIX"
+      - id: plan
+        run: |
+          shards=$(chamber matrix plan "$MATRIX" --format github --shards "$JOBS")
+          echo "shards=$shards" >>"$GITHUB_OUTPUT"
+
+  shard:
+    needs: plan
+    runs-on: *runner
+    timeout-minutes: 180
+    env: &same-commit
+      REF: ${{ needs.plan.outputs.commit }}
+    strategy:
+      fail-fast: false
+      matrix: ${{ fromJSON(needs.plan.outputs.shards) }}
+    steps:
+      - *checkout
+      - *source
+      - *build-cache
+      - *install
+      - *servers-cache
+      - *servers
+      # One case at a time, because they measure latency. Failed cases fail the merge; this job fails only without a result.
+      - env:
+          SHARD: ${{ matrix.shard }}
+          FOLDER: results/shard-${{ matrix.name }}
+        run: chamber matrix run "$MATRIX" --shard "$SHARD" --jobs 1 --out "$FOLDER" || test -s "$FOLDER/result.json"
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: chamber-${{ env.MATRIX }}-shard-${{ matrix.name }}
+          path: results
+          if-no-files-found: error
+
+  merge:
+    needs: [plan, shard]
+    if: ${{ !cancelled() && needs.shard.result != 'skipped' }}
+    runs-on: *runner
+    timeout-minutes: 60
+    env: *same-commit
+    steps:
+      - *checkout
+      - *source
+      - *build-cache
+      - *install
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: chamber-${{ env.MATRIX }}-shard-*
+          path: results
+          merge-multiple: true
+      - run: chamber matrix merge results/shard-* --out results/merged
+      - if: always()
+        run: cat results/merged/summary.md >>"$GITHUB_STEP_SUMMARY"
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: chamber-${{ env.MATRIX }}
+          path: results
+
+  gate:
+    needs: [plan, merge]
+    if: ${{ !cancelled() && github.ref_type == 'tag' && needs.merge.result != 'skipped' }}
+    runs-on: *runner
+    timeout-minutes: 60
+    env: *same-commit
+    steps:
+      - *checkout
+      - *source
+      - *build-cache
+      - *install
+      - uses: actions/download-artifact@v7
+        with:
+          name: chamber-${{ env.MATRIX }}
+          path: results
+      - run: chamber gate results/merged --out results/gate
+      - if: always()
+        run: cat results/gate/gate.md >>"$GITHUB_STEP_SUMMARY"
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: chamber-${{ env.MATRIX }}-gate
+          path: results/gate

@@ -1,5 +1,5 @@
-# A merge request runs the matrix quick of .chamber/matrix, a schedule nightly, a tag release, which gate.yaml then judges.
-# With a variable CHAMBER_RESULTS=postgresql://… in the project's settings every result is kept.
+# Runs a matrix from .chamber/matrix: `quick` for a merge request, `nightly` on a schedule, and `release` with its gate for a tag.
+# To store every result, set the variable CHAMBER_RESULTS=postgresql://… in the project's settings.
 include:
   - remote: https://raw.githubusercontent.com/OWNER/chamber/v0.6.0/ci/workflows/gitlab.yml
     inputs:
