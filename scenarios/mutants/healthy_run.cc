@@ -5,6 +5,7 @@
 #include <map>
 
 #include "fixtures/registry/registry.h"
+#include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
@@ -95,6 +96,8 @@ class Simulation {
       const Instant undo = std::max(at(fault.end()), start + milliseconds(2));
       const Instant proof = std::max(start + milliseconds(1), proof_before_end ? undo - *proof_before_end : start);
       const std::string name = subject_of(fault);
+      if (language::standard_vocabulary().fault(*fault.kind)->only_observes)
+        event(start, EventKind::kNote, std::string(kOnlyObserves), name);
       event(start, EventKind::kFaultStart, name);
       event(proof, EventKind::kFaultProved, name, "simulated");
       event(undo, EventKind::kFaultUndo, name);

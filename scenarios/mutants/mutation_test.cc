@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
+#include <filesystem>
 #include <set>
 
 #include "scenarios/mutants/test_runs.h"
@@ -69,6 +70,35 @@ TEST(Mutation, EveryWorkloadsMutantsAreKilledByChecksOfTheirOwnSort) {
       }
     }
   }
+}
+
+TEST(Mutation, ListsAFaultThatIsShorterThanTheOutageLimit) {
+  const auto plan = shipped_plan("failover/postgres-killed-for-memory", {"faults[0].for=12s"});
+  ASSERT_TRUE(plan) << plan.error().message();
+  EXPECT_THAT(
+      test_mutants(*plan).value().not_applied,
+      testing::Contains(testing::Field(&UnappliedMutant::reason, testing::ContainsRegex("lasts 12.*allows 16"))));
+}
+
+TEST(Mutation, EveryBuiltInFaultOutlastsItsOutageLimit) {
+  std::set<std::string> too_short;
+  for (const auto& file : std::filesystem::recursive_directory_iterator("scenarios")) {
+    // The times of a known defect are those that reproduce it.
+    const std::string family = file.path().parent_path().filename();
+    if (file.path().extension() != ".yaml" || family == "parts" || family == "defects") continue;
+    const language::Plan plan = shipped_plan(family + "/" + file.path().stem().string()).value();
+    if (plan.faults.empty()) continue;
+    const HealthyRun run = simulate(plan).value();
+    for (const language::LoadEntry& load : plan.load) {
+      if (*load.workload == "vault.each_node") continue;  // it asks the lost node on purpose
+      const std::vector<Mutator> mutators = service_mutators(run, load).value();
+      for (const Mutator& mutator : mutators) {
+        if (mutator.name == "down for the whole fault" && !mutator.apply) too_short.insert(*plan.name);
+      }
+    }
+  }
+  // A Vault leader whose disk hangs goes on sending heartbeats, and that scenario promises no failover.
+  EXPECT_THAT(too_short, testing::ElementsAre("vault-leader-disk-hangs"));
 }
 
 TEST(Mutation, RefusesAScenarioThatFailsOnAFlawlessSystem) {
