@@ -5,6 +5,7 @@
 #include "harness/history/transaction.h"
 #include "scenarios/mutants/mutator.h"
 #include "scenarios/mutants/workload_model.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::mutants {
 namespace {
@@ -34,6 +35,7 @@ class DataEditor {
   // A list lacks one element in every read. A register keeps the value before its last write; where reads may lag, it
   // gets no later write at all.
   bool lose() {
+    if (model_.data == Data::kAccounts) return repeat_transfer(-1, SIZE_MAX);
     const Access* write = first([](const Access& access) { return !access.reads; });
     if (write == nullptr) return false;
     std::set<std::int64_t> lost{write->values.front()};
@@ -58,6 +60,7 @@ class DataEditor {
 
   // One read lacks the latest write. Where reads may lag, the last read lacks all writes but the first.
   bool make_stale() {
+    if (model_.data == Data::kAccounts) return repeat_transfer(-1, 1);
     std::map<std::uint64_t, Values> written;
     const Access* read = nullptr;
     Values stale;
@@ -65,6 +68,7 @@ class DataEditor {
       Values& of_key = written[access.key];
       if (!access.reads) of_key.push_back(access.values.front());
       if (!access.reads || of_key.size() < 2 || access.operation->start < from_) continue;
+      if (model_.lags && access.operation->final) break;
       read = &access;
       stale = {model_.lags ? of_key.front() : of_key[of_key.size() - 2]};
       if (!is_register()) stale.assign(of_key.begin(), of_key.end() - 1);
@@ -84,6 +88,7 @@ class DataEditor {
   }
 
   bool duplicate() {
+    if (model_.data == Data::kAccounts) return repeat_transfer(1, SIZE_MAX);
     return edit_one_read(1, [](const Access&, Values& values) { values.push_back(values.back()); });
   }
 
@@ -138,6 +143,21 @@ class DataEditor {
     edit(*read, values);
     rewrite(*read, values);
     return true;
+  }
+
+  // The reads after one transfer show it `times` more often. The total stays right.
+  bool repeat_transfer(std::int64_t times, std::size_t most_reads) {
+    const Access* const transfer = first([](const Access& access) { return !access.reads; });
+    if (transfer == nullptr) return false;
+    std::size_t changed = 0;
+    for (const Access& read : accesses_) {
+      if (!read.reads || read.operation->start <= transfer->operation->end || changed++ >= most_reads) continue;
+      Values balances = read.values;
+      balances.at(static_cast<std::size_t>(transfer->values[0])) -= times * transfer->values[2];
+      balances.at(static_cast<std::size_t>(transfer->values[1])) += times * transfer->values[2];
+      rewrite(read, balances);
+    }
+    return changed > 0;
   }
 
   // Reads before `until` return what they would have without these writes.
@@ -199,15 +219,23 @@ bool invert_uses(History& history, const std::string& load, bool revoked, std::s
   return true;
 }
 
+// Names `check`, or the first invariant if the workload's model has another one for it. A listed check is always
+// enforced.
+std::string advice_to_add(const language::LoadEntry& load, const std::string& check) {
+  const language::WorkloadSpec& spec = *language::standard_vocabulary().workload(*load.workload);
+  const bool is_invariant = std::ranges::count(spec.invariants, check) > 0;
+  if (spec.model.lags && !is_invariant) return fmt::format("add {{staleness: {}, at_most: …}}", *load.name());
+  return fmt::format("add {{{}: {}}}", is_invariant ? check : spec.invariants.at(0), *load.name());
+}
+
 }  // namespace
 
 Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language::LoadEntry& load) {
   const WorkloadModel* const model = CHAMBER_TRY(model_of(*load.workload));
   const std::string name = *load.name();
-  const std::string advice = model->lags ? "add {staleness: " + name + ", at_most: …}"
-                                         : "enforce the invariants of " + name + "; a run's report says why one is not";
   std::vector<Mutator> mutators;
   if (model->data == Data::kCredentials) {
+    const std::string advice = advice_to_add(load, "credentials_live");
     const auto add = [&](const char* defect, const char* about, bool revoked, std::size_t most) {
       mutators.push_back(
           {defect, name, about, advice, [=](History& history) { return invert_uses(history, name, revoked, most); }});
@@ -219,24 +247,28 @@ Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language
   }
   // A read that may lag shows a loss only when much of the load is still to come.
   const Instant from = run.history.origin + *run.plan.duration * (model->lags ? 1 : 3) / 4;
-  const auto add = [&](bool fits, const char* defect, const char* about, bool (DataEditor::*edit)()) {
+  const auto add = [&](bool fits, const char* defect, const char* about, bool (DataEditor::*edit)(),
+                       const char* check) {
     if (!fits) return;
-    mutators.push_back({defect, name, about, advice,
+    mutators.push_back({defect, name, about, advice_to_add(load, check),
                         [=](History& history) { return (DataEditor(history, name, *model, from).*edit)(); }});
   };
   const Data data = model->data;
   const bool ordered = data == Data::kLists || data == Data::kListTransactions;
-  const bool read_under_load = ordered || data == Data::kRegisters || data == Data::kRegisterTransactions;
+  const bool accounts = data == Data::kAccounts;
+  const bool read_under_load = data != Data::kNone && load.parameters.find("reads") != nullptr;
   const bool elements = ordered || data == Data::kSets || data == Data::kAuditLog;
-  add(read_under_load || elements, "lost value", "an acknowledged write is gone", &DataEditor::lose);
-  add(read_under_load, "stale value", "one read returns an old state", &DataEditor::make_stale);
-  add(read_under_load || elements, "foreign value", "one read returns a value that is not its key's",
-      &DataEditor::make_foreign);
-  add(elements, "duplicated value", "one read shows an element twice", &DataEditor::duplicate);
-  add(ordered, "reordered values", "one read shows two elements swapped", &DataEditor::reorder);
-  add(data == Data::kAccounts || !model->torn.empty(), "torn value", "one read sees half of a write",
-      &DataEditor::tear);
-  add(read_under_load && !model->lags, "invisible for a while", "reads miss new writes for 2 s", &DataEditor::delay);
+  add(data != Data::kNone, "lost value", "an acknowledged write is gone", &DataEditor::lose, "no_lost_acks");
+  add(read_under_load, "stale value", "one read returns an old state", &DataEditor::make_stale, "no_stale_reads");
+  add(data != Data::kNone && !accounts, "foreign value", "one read returns a value that is not its key's",
+      &DataEditor::make_foreign, "valid_reads");
+  add(elements, "duplicated value", "one read shows an element twice", &DataEditor::duplicate, "valid_reads");
+  add(accounts, "duplicated value", "one transfer is made twice", &DataEditor::duplicate, "no_lost_acks");
+  add(ordered, "reordered values", "one read shows two elements swapped", &DataEditor::reorder, "valid_reads");
+  add(accounts || !model->torn.empty(), "torn value", "one read sees half of a write", &DataEditor::tear,
+      "valid_reads");
+  add(read_under_load && !model->lags && !accounts, "invisible for a while", "reads miss new writes for 2 s",
+      &DataEditor::delay, "no_stale_reads");
   return mutators;
 }
 

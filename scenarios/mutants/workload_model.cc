@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "harness/check/transactions/bank.h"
+#include "harness/check/transactions/balances.h"
 #include "harness/history/transaction.h"
 #include "scenarios/words/words.h"
 
@@ -30,7 +30,11 @@ ModelServer::ModelServer(const WorkloadModel& model, const language::LoadEntry& 
       keys_(static_cast<std::uint64_t>(parameter_or<std::int64_t>(load, "keys", 1))),
       reads_(
           parameter_or(load, "reads", document::Percentage{model.data == Data::kCredentials ? 60.0 : 0.0}).fraction()),
-      balances_(static_cast<std::size_t>(parameter_or<std::int64_t>(load, "accounts", 0)), kBankBalance) {}
+      has_final_reads_(
+          !model.lags ||
+          std::ranges::count(language::standard_vocabulary().workload(*load.workload)->invariants, "no_lost_acks") > 0),
+      balances_(opening_balances(static_cast<std::size_t>(parameter_or<std::int64_t>(load, "accounts", 0)),
+                                 model.moved_in_trial)) {}
 
 bool ModelServer::holds_one_value() const {
   return model_.data == Data::kRegisters || model_.data == Data::kRegisterTransactions;
@@ -142,7 +146,7 @@ std::vector<Operation> ModelServer::final_reads(History& history) {
     operation.final = true;
     return operation;
   };
-  if (model_.lags || model_.data == Data::kNone) return reads;
+  if (!has_final_reads_ || model_.data == Data::kNone) return reads;
   if (model_.data == Data::kCredentials) {
     for (const std::int64_t number : issued_) read(add(Function::kUse, 0, number), history);
   } else if (model_.changes.front() == Function::kTxn) {

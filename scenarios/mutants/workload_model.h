@@ -43,6 +43,7 @@ class ModelServer {
   const WorkloadModel& model_;
   std::uint64_t keys_;
   double reads_;
+  bool has_final_reads_;
   Random random_{1};
   std::int64_t next_value_ = 1;
   std::map<std::uint64_t, std::vector<std::int64_t>> values_;

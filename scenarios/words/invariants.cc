@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "fixtures/platform/models/guarantees.h"
 #include "fixtures/registry/registry.h"
 #include "harness/check/transactions/transactions.h"
 #include "scenarios/words/words.h"
@@ -32,7 +33,12 @@ Invariant make_invariant(const std::string& kind, const WorkloadDefinition& work
   Invariant invariant{.check = {kind, load.name(), {}}, .rollback = rollback_of(plan, spec)};
   const Definition& store = *find_definition(definitions(), spec.stores_in.empty() ? spec.component : spec.stores_in);
   if (store.guard != nullptr) store.guard(invariant, plan);
+  models::complete(invariant, load);
   if (workload.refine != nullptr) workload.refine(invariant, load, plan);
+  if (const auto excepted = spec.model.not_guaranteed.find(kind); excepted != spec.model.not_guaranteed.end()) {
+    invariant.not_guaranteed = excepted->second;
+    invariant.holds_between_faults = false;
+  }
   return invariant;
 }
 
