@@ -17,10 +17,14 @@ void Probes::run(const std::stop_token& stop) {
   constexpr unsigned kTicks = 4;  // in one interval
   std::list<std::future<void>> under_way;
   std::uint32_t number = 0;
+  Instant last_start;
   for (unsigned tick = 0; sleep_until(now() + options_.every / kTicks, stop); ++tick) {
     under_way.remove_if([](const auto& one) { return one.wait_for(Duration::zero()) == std::future_status::ready; });
     const bool is_due = tick % kTicks == 0 || (has_failed_ && under_way.empty());
     if (!is_due || under_way.size() >= options_.most_open) continue;
+    // Probes that hang are spread over their timeout, so that the limit leaves no long time without one.
+    if (!under_way.empty() && now() - last_start < options_.timeout / static_cast<int>(options_.most_open)) continue;
+    last_start = now();
     Result<std::unique_ptr<Client>> client = workload_.probe_client(number++);
     if (!client) {
       log::warn("load {}: no client for a probe: {}", workload_.name(), client.error().message());

@@ -12,7 +12,7 @@ namespace chamber::load {
 
 struct ProbeOptions {
   Duration every = {};  // a quarter of it after a refusal, to find the end of the outage; zero: no probes
-  Duration timeout = std::chrono::seconds(2);
+  Duration timeout = std::chrono::seconds(5);
   std::size_t most_open = 12;  // connections, and so slots of the server, while probes hang
 };
 

@@ -66,7 +66,8 @@ bool is_of(const Quiet& quiet, const Outage& outage, const History& history, con
            const Operations& operations) {
   if (outage.from >= quiet.to || outage.to <= quiet.from) return false;
   if (outage.from < quiet.from) return true;
-  if (outage.held_up > 0 && (!quiet.ends_in_fault || outage.from < quiet.to - options.met)) return true;
+  const bool needs_no_failure = outage.held_up > 0 || outage.kind == to_string(Function::kConnect);
+  if (needs_no_failure && (!quiet.ends_in_fault || outage.from < quiet.to - options.met)) return true;
   return std::ranges::any_of(operations, [&](const Operation* operation) {
     return operation->intended >= outage.from && seen_in(quiet, *operation, options) && !served(history, *operation);
   });

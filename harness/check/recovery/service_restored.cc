@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "harness/check/service/kinds.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -13,7 +14,8 @@ namespace {
 
 class Restoration {
  public:
-  Restoration(const History& history, const std::string& workload) : history_(history) {
+  Restoration(const History& history, const std::string& workload)
+      : history_(history), probes_(probes_of(history, workload)) {
     result_.check = fmt::format("{} {}", kServiceRestored, workload);
     for (const Operation* operation : operations_of(history, workload)) {
       (operation->final ? final_reads_ : load_).push_back(operation);
@@ -28,7 +30,8 @@ class Restoration {
       return std::move(result_);
     }
     result_.judgement = Judgement::kPass;
-    for (const auto& [kind, operations] : by_kind(load_)) judge_kind(to_string(kind), operations);
+    for (const OperationKind& kind : kinds_of(history_, load_)) judge_kind(kind.name, kind.operations);
+    judge_probes();
     judge_final_reads();
     if (result_.judgement == Judgement::kPass) result_.summary = "every kind of operation was served at the end";
     return std::move(result_);
@@ -36,6 +39,9 @@ class Restoration {
 
  private:
   using Tried = std::vector<const Operation*>;
+  static constexpr std::size_t kLeastTries = 20;
+  static constexpr std::ptrdiff_t kLeastLateFailures = 3;
+  static constexpr Duration kTimeToRecover = std::chrono::seconds(5);
 
   // Faults that were never removed count with their start. Without faults it is the start of the load.
   [[nodiscard]] Instant last_fault_removed() const {
@@ -66,38 +72,73 @@ class Restoration {
   }
 
   void judge_kind(std::string_view kind, const Tried& operations) {
-    constexpr std::size_t kLeastTries = 20;
-    constexpr std::ptrdiff_t kLeastLateFailures = 3;
-    constexpr Duration kTimeToRecover = std::chrono::seconds(5);
     const auto is_ok = [](const Operation* operation) { return operation->outcome == Outcome::kOk; };
     const Operation& last = *operations.back();
     if (operations.size() >= kLeastTries && std::ranges::none_of(operations, is_ok)) {
       report(Judgement::kFail, fmt::format("none of {} {} operations succeeded", operations.size(), kind), last);
       return;
     }
-    if (is_served_at_end(operations)) return;
+    // A rare named operation may have had its last turn before the service was back.
+    if (last.label != 0 && last.intended < last_fault_removed() + kTimeToRecover && succeeded_after_load(last)) return;
+    if (is_served_at_end(operations)) {
+      judge_progress(kind, operations);
+    } else {
+      report_failing(fmt::format("{} operations", kind), operations);
+    }
+  }
+
+  [[nodiscard]] bool succeeded_after_load(const Operation& like) const {
+    // The final transactions only read.
+    return like.function != Function::kTxn && std::ranges::any_of(final_reads_, [&](const Operation* one) {
+             return one->function == like.function && one->label == like.label && one->outcome == Outcome::kOk;
+           });
+  }
+
+  // Conflicts are answers, but something must also succeed.
+  void judge_progress(std::string_view kind, const Tried& operations) {
+    const Instant removed = last_fault_removed();
+    const Tried since(std::ranges::lower_bound(operations, removed, {}, &Operation::intended), operations.end());
+    if (std::ranges::count(since, Outcome::kOk, &Operation::outcome) > 0) return;
+    if (load_.back()->intended < removed + kTimeToRecover || succeeded_after_load(*operations.back())) return;
+    report(since.size() >= kLeastTries ? Judgement::kFail : Judgement::kInconclusive,
+           fmt::format("no {} operation succeeded after the last fault, in {} tries", kind, since.size()),
+           *operations.back());
+  }
+
+  // With some nodes down, some probes fail. It counts when no new client is served.
+  void judge_probes() {
+    const auto last_served = std::ranges::find(probes_.rbegin(), probes_.rend(), Outcome::kOk, &Operation::outcome);
+    if (last_served - probes_.rbegin() >= kLeastLateFailures) report_failing("new connections", probes_);
+  }
+
+  void report_failing(const std::string& what, const Tried& operations) {
+    const Operation& last = *operations.back();
     const Instant removed = last_fault_removed();
     const auto late_failures = std::ranges::count_if(operations, [&](const Operation* operation) {
       return operation->intended >= removed + kTimeToRecover && !served(history_, *operation);
     });
     if (late_failures >= kLeastLateFailures) {
       report(Judgement::kFail,
-             fmt::format("{} operations still failed {} after the last fault", kind, human(last.intended - removed)),
-             last);
+             fmt::format("{} still failed {} after the last fault", what, human(last.intended - removed)), last);
     } else {
       report(Judgement::kInconclusive,
-             fmt::format("{} operations still failed when the load ended, too soon after the last fault to tell", kind),
-             last);
+             fmt::format("{} still failed when the load ended, too soon after the last fault to tell", what), last);
     }
   }
 
   void judge_final_reads() {
-    std::map<std::uint64_t, bool> answered;
-    for (const Operation* read : final_reads_) answered[read->key] |= served(history_, *read);
+    std::map<std::pair<std::uint64_t, std::uint16_t>, bool> answered;
+    for (const Operation* read : final_reads_) {
+      // A conflict is an answer about a credential, or to a named operation. It is none to a read.
+      const bool may_conflict = read->function == Function::kUse || read->label != 0;
+      answered[{read->key, read->label}] |= may_conflict ? served(history_, *read) : read->outcome == Outcome::kOk;
+    }
     for (std::size_t i = final_reads_.size(); i-- > 0;) {
       const Operation* const read = final_reads_[i];
-      if (answered[read->key]) continue;
-      report(Judgement::kFail, fmt::format("no final read of key {} was answered", history_.key_text(read->key)),
+      if (answered[{read->key, read->label}]) continue;
+      report(Judgement::kFail,
+             read->label != 0 ? fmt::format("the final call of {} failed", history_.name(read->label))
+                              : fmt::format("no final read of key {} was answered", history_.key_text(read->key)),
              *read);
       return;
     }
@@ -110,6 +151,7 @@ class Restoration {
   }
 
   const History& history_;
+  Tried probes_;
   Tried load_;  // by intended start
   Tried final_reads_;
   CheckResult result_;

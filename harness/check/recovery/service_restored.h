@@ -14,9 +14,10 @@ namespace chamber {
 
 inline constexpr std::string_view kServiceRestored = "service restored";
 
-// fail: a kind of operation still fails at the end of the load, 5 s or more after the last fault was removed; or it was
-// tried 20 times and never succeeded, also where each answer was a conflict; or a key got no answer to any final read.
-// inconclusive: a kind still fails, but the load ended too soon after the fault; or there are no operations.
+// fail: a kind of operation (kinds.h), or the probe on a new connection, still fails at the end of the load, 5 s or
+// more after the last fault was removed; or it was tried 20 times since then and never succeeded, also where each
+// answer was a conflict; or a key got no answer to any final read. inconclusive: a kind still fails, but the load ended
+// too soon after the fault; or it has had too few tries since then; or there are no operations.
 [[nodiscard]] CheckResult check_service_restored(const History& history, const std::string& workload);
 
 // The same for run_checks(). Operations time out on a machine that is starved of CPU, so a fail is inconclusive if it

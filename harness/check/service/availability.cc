@@ -7,14 +7,10 @@
 #include <tuple>
 
 #include "harness/check/service/beyond_chance.h"
+#include "harness/check/service/kinds.h"
 
 namespace chamber {
 namespace {
-
-struct Counts {
-  std::uint64_t all = 0;
-  std::uint64_t failed = 0;
-};
 
 // Shortly before it, because a fault also hits the operations that are under way. kNever without such a fault.
 Instant first_fault_of_kind(const History& history, const std::string& kind) {
@@ -43,17 +39,16 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
   const Instant answered = last_final_answer(history, options.workload);
   const Instant until = first_fault_of_kind(history, options.before);
   std::uint64_t good = 0;
-  std::map<Function, Counts> kinds;
+  std::vector<const Operation*> counted;
   std::map<std::tuple<Outcome, std::uint16_t, std::uint16_t>, std::uint64_t> failures;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
     if (!is(*operation, options.which) || operation->intended >= until) continue;
     if (operation->final && operation->start < answered && !served(history, *operation)) continue;
     ++result.operations;
-    ++kinds[operation->function].all;
+    counted.push_back(operation);
     if (served(history, *operation)) {
       ++good;
     } else {
-      ++kinds[operation->function].failed;
       ++failures[{operation->outcome, operation->error, operation->node}];
     }
   }
@@ -71,13 +66,15 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
   const auto failed = static_cast<double>(result.operations - good);
   if (allowed >= 1)
     result.summary += fmt::format("; {:.0f} % of the error budget is spent", failed / allowed * kPercent);
-  for (const auto& [kind, counts] : kinds) {
-    if (result.judgement == Judgement::kFail || !beyond_chance(counts.failed, counts.all, 1 - options.at_least))
-      continue;
+  for (const OperationKind& kind : kinds_of(history, counted)) {
+    const std::uint64_t all = kind.operations.size();
+    const auto unserved = static_cast<std::uint64_t>(
+        std::ranges::count_if(kind.operations, [&](const Operation* one) { return !served(history, *one); }));
+    if (result.judgement == Judgement::kFail || !beyond_chance(unserved, all, 1 - options.at_least)) continue;
     result.judgement = Judgement::kFail;
-    result.budget->observed = kPercent * (1 - static_cast<double>(counts.failed) / static_cast<double>(counts.all));
-    result.summary += fmt::format("; but only {:.3f} % of {} {} operations were served", result.budget->observed,
-                                  counts.all, to_string(kind));
+    result.budget->observed = kPercent * (1 - static_cast<double>(unserved) / static_cast<double>(all));
+    result.summary +=
+        fmt::format("; but only {:.3f} % of {} {} operations were served", result.budget->observed, all, kind.name);
   }
   for (const auto& [kind, count] : failures) {
     const auto& [outcome, error, node] = kind;

@@ -34,6 +34,23 @@ Check driver_conduct_check(const std::string& workload) {
           }};
 }
 
+Check independent_reads_check(const std::string& workload) {
+  const auto run = [](const History&) {
+    CheckResult result;
+    result.summary = kNotIndependent;
+    return result;
+  };
+  const auto is_noted = [workload](const History& history) {
+    return std::ranges::any_of(history.events, [&](const Event& event) {
+      return event.subject == workload && event.detail == kNotIndependent;
+    });
+  };
+  return {.name = "independent reads " + workload,
+          .run = run,
+          .not_enforced = R"(the driver does not announce "reopen":true in its ready line)",
+          .applies = is_noted};
+}
+
 Check unless_driver_broken(Check check, const std::string& workload) {
   check.run = [run = std::move(check.run), workload](const History& history) {
     CheckResult result = run(history);

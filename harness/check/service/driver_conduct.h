@@ -17,6 +17,12 @@ inline constexpr std::string_view kDriverHung = "hung driver: it ";
 // "driver WORKLOAD". It is inconclusive after any misconduct, and is left out of the verdict otherwise.
 [[nodiscard]] Check driver_conduct_check(const std::string& workload);
 
+// The note about a driver that did its own final reads.
+inline constexpr std::string_view kNotIndependent =
+    "not independently verified: the final reads came from the driver process that ran the load";
+// "independent reads WORKLOAD". It is reported as not enforced after that note, and is left out otherwise.
+[[nodiscard]] Check independent_reads_check(const std::string& workload);
+
 // The same check, but inconclusive instead of failed when the workload's driver is broken.
 [[nodiscard]] Check unless_driver_broken(Check check, const std::string& workload);
 

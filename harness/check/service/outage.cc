@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "harness/check/noise/standstill.h"
+#include "harness/check/service/kinds.h"
 
 namespace chamber {
 namespace {
@@ -60,7 +61,7 @@ bool covers(const std::vector<Outage>& outages, Instant at) {
 
 // An attempt is explained if both the other kinds and the whole service were down. The first alone is not enough: a few
 // failures of a rare kind make a long outage of that kind, which is not counted anywhere.
-void add_outages_of_kind(const std::vector<Attempt>& attempts, Duration sustained_for,
+void add_outages_of_kind(const std::string& kind, const std::vector<Attempt>& attempts, Duration sustained_for,
                          const std::vector<Outage>& of_others, const std::vector<Outage>& of_all,
                          std::vector<Outage>& found) {
   constexpr std::uint64_t kLeastUnexplained = 3;
@@ -87,7 +88,7 @@ void add_outages_of_kind(const std::vector<Attempt>& attempts, Duration sustaine
     served_since = kNever;
     if (run.failed++ == 0) run.from = at;
     run.to = at;
-    run.kind = attempt.operation->function;
+    run.kind = kind;
     run.held_up += attempt.held_up ? 1 : 0;
     if (!covers(of_others, at) || !covers(of_all, at)) ++unexplained;
   }
@@ -154,19 +155,34 @@ class OutageFinder {
 // service.
 std::vector<Outage> find_outages_by_kind(const History& history, const OutageOptions& options,
                                          const std::vector<const Operation*>& operations) {
-  const auto kinds = by_kind(operations);
-  if (kinds.size() < 2) return {};
+  const std::vector<OperationKind> kinds = kinds_of(history, operations);
+  const std::vector<const Operation*> probes = probes_of(history, options.workload);
+  if (kinds.size() < 2 && probes.empty()) return {};
   // A longer sustained_for would widen the other kinds' outages until they explain this kind's failures.
   OutageOptions narrow = options;
   narrow.sustained_for = std::min(options.sustained_for, kSustainedFor);
   const std::vector<Outage> of_all = find_outages(history, narrow, operations);
   std::vector<Outage> found;
-  for (const auto& of_kind : kinds) {
-    std::vector<const Operation*> others = operations;
-    std::erase_if(others, [&](const Operation* operation) { return operation->function == of_kind.first; });
-    add_outages_of_kind(attempts_of(history, options, of_kind.second), options.sustained_for,
+  for (const OperationKind& kind : kinds) {
+    std::vector<const Operation*> others;
+    auto own = kind.operations.begin();
+    for (const Operation* operation : operations) {
+      if (own != kind.operations.end() && *own == operation) {
+        ++own;
+      } else {
+        others.push_back(operation);
+      }
+    }
+    if (others.empty()) continue;
+    add_outages_of_kind(kind.name, attempts_of(history, options, kind.operations), options.sustained_for,
                         find_outages(history, narrow, others), of_all, found);
   }
+  // A probe reads, so its failure says nothing about writes while the load's reads fail too.
+  const std::vector<Outage> of_load = options.which == Which::kWrites
+                                          ? find_outages(history, narrow, operations_of(history, options.workload))
+                                          : of_all;
+  add_outages_of_kind(std::string(to_string(Function::kConnect)), attempts_of(history, options, probes),
+                      options.sustained_for, of_load, of_load, found);
   Instant load_end;
   for (const Operation* operation : operations) {
     if (!operation->final) load_end = std::max(load_end, operation->intended);
@@ -183,18 +199,27 @@ std::vector<const Operation*> judged(const History& history, const OutageOptions
   return operations;
 }
 
+// The probes' errors are in no other check's evidence.
+void add_probe_evidence(const History& history, const std::string& workload, CheckResult& result) {
+  std::map<std::string_view, std::uint64_t> errors;
+  for (const Operation* probe : probes_of(history, workload)) {
+    if (!served(history, *probe)) ++errors[history.name(probe->error)];
+  }
+  for (const auto& [error, count] : errors)
+    result.evidence.push_back(fmt::format("probes on a new connection: {} failed with \"{}\"", count, error));
+}
+
 void add_evidence(const History& history, const std::vector<Outage>& outages, CheckResult& result) {
   for (const Outage& outage : outages) {
     if (result.evidence.size() == kMostEvidence) {
       result.evidence.push_back(fmt::format("… {} outages in all", outages.size()));
       break;
     }
-    result.evidence.push_back(
-        fmt::format("{} from {} to {}: {} {}operations failed{}{}", human(outage.length()), history.when(outage.from),
-                    history.when(outage.to), outage.failed - outage.held_up,
-                    outage.kind ? fmt::format("{} ", to_string(*outage.kind)) : "",
-                    outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
-                    outage.end == Outage::End::kStillDown ? "; service was not back" : ""));
+    result.evidence.push_back(fmt::format(
+        "{} from {} to {}: {} {}operations failed{}{}", human(outage.length()), history.when(outage.from),
+        history.when(outage.to), outage.failed - outage.held_up, outage.kind ? fmt::format("{} ", *outage.kind) : "",
+        outage.held_up == 0 ? "" : fmt::format(", {} were answered when it was over", outage.held_up),
+        outage.end == Outage::End::kStillDown ? "; service was not back" : ""));
   }
   for (const Window& fault : fault_windows(history)) {
     const auto hit = std::find_if(outages.begin(), outages.end(),
@@ -266,6 +291,7 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   }
   const std::vector<Outage> outages = find_downtime(history, options, operations);
   add_evidence(history, outages, result);
+  add_probe_evidence(history, options.workload, result);
   const auto longest = std::max_element(outages.begin(), outages.end(),
                                         [](const Outage& a, const Outage& b) { return a.length() < b.length(); });
   const Duration observed = longest == outages.end() ? Duration::zero() : longest->length();

@@ -46,8 +46,8 @@ struct Outage {
   End end = End::kRecovered;
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
-  std::optional<Function> kind = {};  // only this kind of operation was down for the whole time; none: any kind
-  bool is_relapse = false;            // its kind had not been back for sustained_for since its previous outage
+  std::optional<std::string> kind = {};  // only this kind of operation was down for the whole time; none: any kind
+  bool is_relapse = false;               // its kind had not been back for sustained_for since its previous outage
   [[nodiscard]] Duration length() const { return to - from; }
 };
 
@@ -56,7 +56,8 @@ struct Outage {
 [[nodiscard]] std::vector<Outage> find_outages(const History& history, const OutageOptions& options,
                                                std::vector<const Operation*> operations);
 
-// The outages of find_outages() and those of a single kind of operation, joined and in order of time.
+// The outages of find_outages() and those of a single kind of operation (kinds.h) or of new connections, joined and in
+// order of time.
 [[nodiscard]] std::vector<Outage> find_downtime(const History& history, const OutageOptions& options,
                                                 const std::vector<const Operation*>& operations);
 

@@ -1,0 +1,136 @@
+#include "harness/check/service/kinds.h"
+
+#include <gmock/gmock.h>
+
+#include "harness/check/recovery/service_restored.h"
+#include "harness/check/service/availability.h"
+#include "harness/check/service/outage.h"
+#include "harness/check/testing/test_histories.h"
+#include "harness/history/transaction.h"
+
+namespace chamber {
+namespace {
+
+// 20 s of reads and of one other function, with a fault at 5 s.
+class ServedMeansProgress : public testing::Test {
+ protected:
+  using Change = std::function<void(std::int64_t at, Operation& operation)>;
+
+  ServedMeansProgress() {
+    builder_.event(5000, EventKind::kFaultStart, "restart shop-0");
+    builder_.event(5100, EventKind::kFaultEnd, "restart shop-0");
+    add(Function::kRead, 100, [](std::int64_t, Operation&) {});
+  }
+
+  void add(Function function, std::int64_t every, const Change& change) {
+    for (std::int64_t at = 0; at < 20'000; at += every)
+      change(at, builder_.add("shop", ++process_, function, 0, at, at, at + 5));
+  }
+  void refuse(Operation& operation, std::string_view error) {
+    operation.outcome = Outcome::kFail;
+    operation.error = history_.intern(error);
+  }
+  CheckResult judged(const std::function<CheckResult(const History&)>& run) {
+    return run_checks(builder_.history(), std::vector<Check>{{"check", run, true}}).results.back();
+  }
+  CheckResult outage() {
+    return judged(
+        [](const History& h) { return check_outage(h, {.workload = "shop", .at_most = std::chrono::seconds(3)}); });
+  }
+  CheckResult availability() {
+    return judged([](const History& h) { return check_availability(h, {.workload = "shop", .at_least = 0.95}); });
+  }
+  CheckResult restored() { return judged(service_restored_check("shop").run); }
+  void expect_all(Judgement judgement) {
+    for (const CheckResult& result : {outage(), availability(), restored()})
+      EXPECT_EQ(result.judgement, judgement) << result.summary;
+  }
+
+  HistoryBuilder builder_;
+  History& history_ = builder_.history();
+  std::uint32_t process_ = 0;
+};
+
+TEST_F(ServedMeansProgress, ACasThatNeverSucceedsAgainFails) {
+  add(Function::kCas, 200, [&](std::int64_t at, Operation& cas) {
+    if (at >= 5000 || at % 600 == 0) refuse(cas, kConflict);
+  });
+  expect_all(Judgement::kFail);
+}
+
+TEST_F(ServedMeansProgress, HeavyContentionPasses) {
+  Random random(1);
+  add(Function::kCas, 100, [&](std::int64_t, Operation& cas) {
+    if (random.chance(0.9)) refuse(cas, kConflict);
+  });
+  expect_all(Judgement::kPass);
+}
+
+TEST_F(ServedMeansProgress, TransactionsThatOnlyReadDoNotHideEndlessConflicts) {
+  add(Function::kTxn, 50, [&](std::int64_t at, Operation& txn) {
+    if (at % 200 == 0) return;
+    std::vector<std::int64_t> steps;
+    append_micro_op(steps, MicroOp::Kind::kAppend, 0, std::span(&at, 1));
+    history_.set_payload(txn, steps);
+    if (at >= 7000) refuse(txn, kConflict);
+  });
+  expect_all(Judgement::kFail);
+}
+
+TEST_F(ServedMeansProgress, ConflictsForAWhileAreAnOutage) {
+  add(Function::kTxn, 50, [&](std::int64_t at, Operation& txn) {
+    if (at >= 7000 && at < 12'000) refuse(txn, kConflict);
+  });
+  EXPECT_EQ(outage().judgement, Judgement::kFail);
+  EXPECT_EQ(restored().judgement, Judgement::kPass);
+}
+
+TEST_F(ServedMeansProgress, AConflictIsNoAnswerToAFinalRead) {
+  Operation& read = builder_.add("shop", 0, Function::kTxn, 0, {}, 21'000, 21'005);
+  read.final = true;
+  refuse(read, kConflict);
+  EXPECT_EQ(restored().judgement, Judgement::kFail);
+}
+
+TEST_F(ServedMeansProgress, ARareNamedOperationThatStaysBrokenIsNamed) {
+  add(Function::kWrite, 50, [&](std::int64_t at, Operation& write) {
+    const bool is_checkout = at % 1500 == 0;
+    write.label = history_.intern(is_checkout ? "checkout" : "cart");
+    if (is_checkout && at > 5000) refuse(write, "status 500");
+  });
+  expect_all(Judgement::kFail);
+  EXPECT_THAT(restored().summary, testing::StartsWith("checkout"));
+}
+
+TEST_F(ServedMeansProgress, AKindThatWasNotTriedAfterTheFaultIsNoPass) {
+  builder_.add("shop", 0, Function::kRevoke, 0, 1, 1000, 1005);
+  EXPECT_EQ(restored().judgement, Judgement::kInconclusive);
+}
+
+TEST_F(ServedMeansProgress, RefusedProbesAreAnOutageButNotPartOfTheLoad) {
+  add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
+    if (at >= 6000) refuse(probe, "certificate expired");
+  });
+  EXPECT_EQ(outage().judgement, Judgement::kFail);
+  EXPECT_THAT(outage().evidence, testing::Contains(testing::HasSubstr("certificate expired")));
+  EXPECT_THAT(restored().summary, testing::StartsWith("new connections still failed"));
+  EXPECT_THAT(availability().summary, testing::StartsWith("200 of 200"));
+}
+
+TEST_F(ServedMeansProgress, ProbesThatWaitUntilTheServerAcceptsAgainAreAnOutage) {
+  add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
+    if (at >= 6000 && at < 10'800) probe.end = at_ms(10'800);
+  });
+  EXPECT_EQ(outage().judgement, Judgement::kFail);
+}
+
+TEST_F(ServedMeansProgress, SlowProbesAndThoseOfOneDeadNodeAreNoOutage) {
+  add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
+    if (at >= 5000) probe.end += std::chrono::seconds(2);
+    if (at % 1500 == 0) refuse(probe, "not sent");
+  });
+  expect_all(Judgement::kPass);
+}
+
+}  // namespace
+}  // namespace chamber

@@ -1,0 +1,35 @@
+#include "harness/check/service/split_brain.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace chamber {
+namespace {
+
+CheckResult check_split_brain(const History& history) {
+  CheckResult result;
+  for (const Event& event : history.events) {
+    if (event.subject != kNoSplitBrain) continue;
+    if (event.kind == EventKind::kBroken) {
+      result.judgement = Judgement::kFail;
+      result.summary = fmt::format("split brain at {}: {}", history.when(event.at), event.detail);
+      return result;
+    }
+    result.judgement = event.kind == EventKind::kHeld ? Judgement::kPass : Judgement::kInconclusive;
+    result.summary = event.detail;
+  }
+  if (result.judgement == Judgement::kInconclusive) result.not_enforced = "chamber could not log in to a primary";
+  return result;
+}
+
+}  // namespace
+
+Check split_brain_check() {
+  return {.name = std::string(kNoSplitBrain), .run = check_split_brain, .applies = [](const History& history) {
+            return std::ranges::any_of(history.events,
+                                       [](const Event& event) { return event.subject == kNoSplitBrain; });
+          }};
+}
+
+}  // namespace chamber

@@ -1,0 +1,16 @@
+// Whether two nodes acknowledged writes as primary at the same time. A component that watches for it records events
+// with this subject: kBroken when it saw that, else kHeld, or kNote if it could not look.
+#pragma once
+
+#include <string_view>
+
+#include "harness/check/run_checks.h"
+
+namespace chamber {
+
+inline constexpr std::string_view kNoSplitBrain = "no split brain";
+
+// It is left out of the verdict of a history without such events.
+[[nodiscard]] Check split_brain_check();
+
+}  // namespace chamber

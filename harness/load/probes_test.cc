@@ -1,0 +1,94 @@
+#include "harness/load/probes.h"
+
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+#include "harness/base/test_deadline.h"
+#include "harness/history/reader.h"
+#include "harness/history/test_files.h"
+#include "harness/history/text/jsonl.h"
+#include "harness/load/http_workload.h"
+#include "harness/load/test_workload.h"
+#include "harness/net/http/http_server.h"
+
+namespace chamber::load {
+namespace {
+
+class NewConnections : public testing::Test {
+ protected:
+  NewConnections() { workload_.warm_up = Invocation{}; }
+
+  static http::Response welcome(const http::Request& /*request*/) { return {.status = 200}; }
+  void probe_until(const std::function<bool()>& is_enough) {
+    Probes probes(workload_, {.every = std::chrono::milliseconds(4)}, recorder_.get(), numbers_);
+    probes.start();
+    EXPECT_TRUE(eventually({"the probes", soon()},
+                           [&] { return is_enough() ? Result<void>() : fail(ErrorKind::kUnavailable, "too few"); }));
+  }
+  History recorded() {
+    EXPECT_TRUE(recorder_->close());
+    return load_history(folder_ / "history").value();
+  }
+
+  TestFolder folder_;
+  std::unique_ptr<Recorder> recorder_ = Recorder::create(folder_ / "history").value();
+  ProcessNumbers numbers_;
+  std::unique_ptr<http::Server> server_ = http::Server::start(welcome).value();
+  http::Client http_{{.port = server_->port()}};
+  ScriptedWorkload workload_{[this](const Invocation&, Deadline deadline) {
+    return Reply{.outcome = http_.call({}, deadline) ? Outcome::kOk : Outcome::kFail, .label = "front"};
+  }};
+  std::unique_ptr<Client> client_ = workload_.client(0).value();
+  Session session_{recorder_.get(), workload_.name(), numbers_};
+};
+
+TEST_F(NewConnections, FinalReadsShareOneConnectionThatTheLoadNeverUsed) {
+  session_.perform(*client_, {}, soon());
+  ASSERT_TRUE(session_.look_at_last_of_keys(*client_, 5, {}, soon()));
+  EXPECT_EQ(http_.connections_opened(), 2U);
+}
+
+TEST_F(NewConnections, AKeyThatCannotBeReadDoesNotHideTheOthers) {
+  bool has_read_last = false;
+  ScriptedWorkload locked([&](const Invocation& read, Deadline) {
+    has_read_last |= read.key == 2;
+    return Reply{.outcome = read.key > 0 || has_read_last ? Outcome::kOk : Outcome::kFail};
+  });
+  EXPECT_TRUE(session_.look_at_last_of_keys(*locked.client(0).value(), 3, {}, soon()));
+}
+
+TEST_F(NewConnections, EachProbeConnectsAndIsKeptApartFromTheLoadInEveryFormat) {
+  session_.perform(*client_, {}, soon());
+  probe_until([this] { return http_.connections_opened() > 3; });
+  session_.perform(*client_, {}, soon());
+  const History history = recorded();
+  std::stringstream lines;
+  ASSERT_TRUE(export_jsonl(history, lines));
+  ASSERT_TRUE(save_history(history, folder_ / "copy"));
+  for (const History& one : {history, import_jsonl(lines, "lines").value(), load_history(folder_ / "copy").value()}) {
+    EXPECT_TRUE(one.complete);
+    EXPECT_EQ(one.probes.size(), http_.connections_opened() - 1);
+    ASSERT_EQ(one.operations.size(), 2U);
+    EXPECT_EQ(one.name(one.operations.back().label), "front");
+  }
+}
+
+TEST_F(NewConnections, AnExpiredCertificateIsSeenAlthoughTheLoadCouldResumeItsSession) {
+  const auto authority = CertificateAuthority::create().value();
+  const KeyPair brief =
+      authority.issue({.common_name = "shop", .dns_names = {"shop"}, .lifetime = std::chrono::seconds(3)}).value();
+  const auto server = http::Server::start(welcome, {.tls = TlsServerOptions{brief}}).value();
+  const auto get = http_get_workload(
+      {.endpoint = {.port = server->port(), .tls = TlsClientOptions{authority.certificate_pem(), "shop"}}});
+  const auto client = get->client(0).value();
+  session_.perform(*client, {}, soon());
+  EXPECT_TRUE(eventually({"the expiry", Deadline::in(std::chrono::seconds(30))}, [&]() -> Result<void> {
+    const Reply reply = Session(nullptr, "reader", numbers_).perform(*client, {}, soon(), {}, true).reply;
+    if (reply.error == kCertificateExpired) return {};
+    return fail(ErrorKind::kUnavailable, "the error is '{}'", reply.error);
+  }));
+}
+
+}  // namespace
+}  // namespace chamber::load
