@@ -10,6 +10,7 @@ bool is_error_class(const WorkloadSpec& workload, const std::string& name) {
   static const std::regex kStatus("status [1-5][0-9]{2}");
   static const std::regex kSqlstate("sqlstate [0-9A-Z]{5}");
   static const std::regex kS3Code("[A-Z][A-Za-z0-9]{1,60}");
+  if (name == "certificate expired") return true;  // any workload can meet it
   return std::ranges::any_of(workload.errors, [&](const std::string& known) {
     if (known == kAnyStatus) return std::regex_match(name, kStatus);
     if (known == kAnySqlstate) return std::regex_match(name, kSqlstate);

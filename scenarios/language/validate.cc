@@ -171,7 +171,9 @@ class Validation {
   // Each name must stand for a check that the run has.
   void need_checks(const Located<std::vector<std::string>>& names) {
     for (const std::string& name : *names) {
-      if (name == "nodes recovered" || names_any(name, listed()) || names_any(name, invariants())) continue;
+      if (name == "nodes recovered" || name == "no split brain" || names_any(name, listed()) ||
+          names_any(name, invariants()))
+        continue;
       mistakes_.add(
           names.source,
           fmt::format("{} is not among the checks; write the kind of one, or its kind and subject", quote(name)));

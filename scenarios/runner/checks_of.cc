@@ -11,6 +11,7 @@
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
 #include "harness/check/service/driver_conduct.h"
+#include "harness/check/service/split_brain.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/invariants.h"
 
@@ -159,7 +160,9 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
       if (is_about_it) check = unless_driver_broken(std::move(check), *entry.name());
     }
     checks.push_back(driver_conduct_check(*entry.name()));
+    checks.push_back(independent_reads_check(*entry.name()));
   }
+  checks.push_back(split_brain_check());
   if (!plan.faults.empty()) {
     checks.push_back({"faults proved", check_faults_proved});
     checks.push_back({"nodes recovered", check_nodes_recovered});
