@@ -8,6 +8,7 @@
 
 #include "harness/check/noise/free_clients.h"
 #include "harness/check/noise/injected_delay.h"
+#include "harness/check/noise/no_server.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
@@ -53,6 +54,7 @@ class Excuses {
   explicit Excuses(const History& history)
       : history_(history),
         starved_(starved_windows(history)),
+        stalls_(starved_windows(history, "harness")),
         shared_(shared_processors(history)),
         crowded_(crowded_time(history)),
         no_server_(history) {}
@@ -65,8 +67,7 @@ class Excuses {
       result.summary += "; but the cause may be the harness, which had too few clients";
       return;
     }
-    if (can_explain(starved_, check, result) && !check.at_fixed_times &&
-        excuses(check, result, without_starved_time(free_->history, starved_, check.error_of_time), kMachine)) {
+    if (machine_explains(check, result, starved_, stalls_, kMachine)) {
       result.summary += "; but the cause may be the machine, which was starved of CPU";
       return;
     }
@@ -75,9 +76,7 @@ class Excuses {
       result.summary += "; but the cause may be the machine, whose CPUs the servers had to share";
       return;
     }
-    if (can_explain(crowded_, check, result) && !check.at_fixed_times &&
-        excuses(check, result, without_starved_time(free_->history, crowded_, check.error_of_time, no_server_),
-                kCrowd)) {
+    if (machine_explains(check, result, crowded_, {}, kCrowd)) {
       result.summary += "; but the cause may be the machine, which has too few CPUs for this stack";
     }
   }
@@ -106,6 +105,14 @@ class Excuses {
   static constexpr std::string_view kProcessors = "with a CPU for each runnable thread";
   static constexpr std::string_view kCrowd = "without the time in which a server had less than a quarter of a CPU";
   static constexpr std::string_view kMachine = "without the time in which the machine was starved of CPU";
+
+  bool machine_explains(const Check& check, CheckResult& result, const std::vector<Window>& stretches,
+                        const std::vector<Window>& stalls, std::string_view without) {
+    const std::vector<Window> blamed = no_server_.blamable(stretches, check.name, stalls);
+    return free_ && can_explain(stretches, check, result) && !check.at_fixed_times &&
+           excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time, stretches),
+                   without);
+  }
 
   // A time limit can be exceeded by no more than the stretches lasted, plus Check::added_by_stall for each.
   static bool can_explain(const std::vector<Window>& stretches, const Check& check, CheckResult& result) {
@@ -142,9 +149,10 @@ class Excuses {
 
   const History& history_;
   const std::vector<Window> starved_;
+  const std::vector<Window> stalls_;
   const std::vector<SlowStretch> shared_;
   const std::vector<Window> crowded_;
-  const NoServer no_server_;         // not for starved time, in which the harness may have ended a fault late
+  const NoServer no_server_;
   std::optional<FreeClients> free_;  // once a check of time has failed
   std::vector<std::string> excused_;
 };

@@ -1,29 +1,127 @@
 #include "harness/check/noise/no_server.h"
 
-#include <iterator>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
 #include <utility>
-#include <vector>
+
+#include "harness/check/run_facts.h"
 
 namespace chamber {
+namespace {
+
+std::vector<Window> cut_out(std::vector<Window> windows, const std::vector<Window>& holes) {
+  for (const Window& hole : holes) {
+    std::vector<Window> rest;
+    for (const Window& window : windows) {
+      if (window.from < hole.from) rest.push_back({window.from, std::min(window.to, hole.from), window.what});
+      if (window.to > hole.to) rest.push_back({std::max(window.from, hole.to), window.to, window.what});
+    }
+    windows = std::move(rest);
+  }
+  return windows;
+}
+
+// In order. A credential that is presented does not count, because another server may accept it.
+std::vector<Instant> success_times(const History& history, const std::string& workload) {
+  std::vector<Instant> times;
+  for (const Operation& operation : history.operations) {
+    if (operation.outcome == Outcome::kOk && !operation.final && operation.function != Function::kUse &&
+        history.name(operation.workload) == workload)
+      times.push_back(operation.end);
+  }
+  std::ranges::sort(times);
+  return times;
+}
+
+// A busy leader may miss the question for its role and still serve, and a new one serves before it is seen.
+Window longest_part_without(const std::vector<Instant>& successes, const Window& period) {
+  Window longest{period.from, period.from, ""};
+  Instant from = period.from;
+  for (auto next = std::ranges::upper_bound(successes, from);; ++next) {
+    const Instant to = next == successes.end() ? period.to : std::min(*next, period.to);
+    if (to - from > longest.to - longest.from) longest = {from, to, ""};
+    if (to == period.to) return longest;
+    from = to;
+  }
+}
+
+// By role. Before any fault, only the machine can have cost a component its leader.
+std::map<std::string, std::vector<Window>> leaderless_periods(const History& history) {
+  std::map<std::string, std::vector<Window>> periods;
+  bool had_fault = false;
+  for (const Event& event : history.events) {
+    had_fault = had_fault || event.kind == EventKind::kFaultStart;
+    if (event.kind != EventKind::kRoleChange || !had_fault) continue;
+    if (!event.subject.ends_with(".leader") && !event.subject.ends_with(".primary")) continue;
+    std::vector<Window>& of_role = periods[event.subject];
+    if (!of_role.empty() && of_role.back().to == kNever) of_role.back().to = event.at;
+    if (event.detail.empty()) of_role.push_back({event.at, kNever, ""});
+  }
+  return periods;
+}
+
+std::set<std::string> workloads_that_need(const History& history, const std::string& component) {
+  std::set<std::string> workloads;
+  for (const std::string& name : history.names) {
+    if (name.starts_with(component + ".")) workloads.insert(name);
+  }
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject.starts_with(kComponentOfLoad) && event.detail == component)
+      workloads.insert(event.subject.substr(kComponentOfLoad.size()));
+  }
+  return workloads;
+}
+
+}  // namespace
 
 NoServer::NoServer(const History& history) {
-  std::map<std::string_view, std::vector<std::pair<std::uint16_t, Instant>>> begun;  // by fault
+  add_stopped_servers(history);
+  add_missing_leaders(history);
+}
+
+void NoServer::add_stopped_servers(const History& history) {
+  std::map<std::string_view, std::map<std::string, Instant>> begun;  // by fault and workload
+  std::set<std::string> not_back;
   for (const Event& event : history.events) {
     if (event.kind == EventKind::kNote && event.subject.starts_with(kNoServerFor)) {
-      const auto workload = history.find_name(std::string_view(event.subject).substr(kNoServerFor.size()));
-      if (workload) begun[event.detail].emplace_back(*workload, event.at);
+      begun[event.detail][event.subject.substr(kNoServerFor.size())] = event.at;
+    } else if (event.kind == EventKind::kNote && event.subject.starts_with(kNoServerLeftFor)) {
+      not_back.insert(event.subject.substr(kNoServerLeftFor.size()));
     } else if (event.kind == EventKind::kFaultUndo) {
-      for (const auto& [workload, from] : begun[event.subject]) times_[workload][from] = event.at;
-      begun.erase(event.subject);
+      for (const auto& [workload, from] : begun[event.subject]) times_[workload].push_back({from, event.at, ""});
+    } else if (event.kind == EventKind::kFaultEnd) {
+      for (const auto& [workload, from] : std::exchange(begun[event.subject], {})) {
+        if (event.detail.starts_with(kNotRecovered)) not_back.insert(workload);
+      }
+    }
+  }
+  for (const std::string& workload : not_back) {
+    const std::vector<Instant> successes = success_times(history, workload);
+    times_[workload].push_back({successes.empty() ? history.origin : successes.back(), kNever, ""});
+  }
+}
+
+void NoServer::add_missing_leaders(const History& history) {
+  for (const auto& [role, periods] : leaderless_periods(history)) {
+    times_[role] = periods;
+    for (const std::string& workload : workloads_that_need(history, role.substr(0, role.find('.')))) {
+      const std::vector<Instant> successes = success_times(history, workload);
+      for (const Window& period : periods) times_[workload].push_back(longest_part_without(successes, period));
     }
   }
 }
 
-bool NoServer::throughout(const Operation& operation) const {
-  const auto times = times_.find(operation.workload);
-  if (times == times_.end() || operation.function == Function::kUse) return false;
-  const auto later = times->second.upper_bound(operation.intended);
-  return later != times->second.begin() && operation.end <= std::prev(later)->second;
+std::vector<Window> NoServer::blamable(std::vector<Window> windows, std::string_view check,
+                                       const std::vector<Window>& stalls) const {
+  const std::string words = fmt::format("{} ", check);
+  for (const auto& [subject, times] : times_) {
+    if (words.find(fmt::format(" {} ", subject)) == std::string::npos) continue;
+    for (const Window& time : times)
+      windows = cut_out(std::move(windows), time.to == kNever ? std::vector{time} : cut_out({time}, stalls));
+  }
+  return windows;
 }
 
 }  // namespace chamber

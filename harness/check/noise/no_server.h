@@ -1,29 +1,43 @@
-// Time in which a workload had no server at all: a fault had ended or stopped every node of its component or every load
-// balancer before it, and that was proven. What was not served then would not have been with any number of processors.
+// Time in which a workload had no live server or no leader. More CPUs would not have served it, so the machine is not
+// blamed for that time. There are three kinds:
+//   - a fault had stopped every node of its component, or every load balancer in front of it;
+//   - its component had no leader, at some time after the first fault began, and none of its operations succeeded;
+//   - its servers did not come back. That time begins with its last successful operation.
 #pragma once
 
-#include <cstdint>
 #include <map>
+#include <string>
 #include <string_view>
+#include <vector>
 
+#include "harness/check/windows.h"
 #include "harness/history/history.h"
 
 namespace chamber {
 
-// How it stands in a history: a note of this subject with the workload behind it, whose detail is the fault's subject.
-// It holds until the undoing of that fault begins.
+// Subjects of notes, each followed by a workload.
+// The detail is a fault's subject. It holds until the undoing of that fault begins.
 inline constexpr std::string_view kNoServerFor = "no server for ";
+// None of its servers ran at the end.
+inline constexpr std::string_view kNoServerLeftFor = "no server left for ";
+// The detail is a component that it needs, besides the one that its name begins with.
+inline constexpr std::string_view kComponentOfLoad = "component of ";
 
 class NoServer {
  public:
-  NoServer() = default;
   explicit NoServer(const History& history);
 
-  // Whether it began and ended in such a time. Never of a credential that is presented: another server may take it.
-  [[nodiscard]] bool throughout(const Operation& operation) const;
+  // The parts of `windows` that can be blamed for a check, whose name has its workload or role as a word.
+  // During `stalls` the harness itself did not run, and may have ended a fault or seen a leader late. They stay, unless
+  // the servers never came back.
+  [[nodiscard]] std::vector<Window> blamable(std::vector<Window> windows, std::string_view check,
+                                             const std::vector<Window>& stalls = {}) const;
 
  private:
-  std::map<std::uint16_t, std::map<Instant, Instant>> times_;  // by workload: from when, until when
+  void add_stopped_servers(const History& history);
+  void add_missing_leaders(const History& history);
+
+  std::map<std::string, std::vector<Window>> times_;  // by workload or role
 };
 
 }  // namespace chamber

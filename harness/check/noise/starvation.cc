@@ -39,10 +39,11 @@ std::string steal_text(const History& history) {
 
 }  // namespace
 
-std::vector<Window> starved_windows(const History& history) {
+std::vector<Window> starved_windows(const History& history, std::string_view who) {
   std::vector<Window> windows;
   for (const Event& event : history.events) {
-    if (event.kind != EventKind::kNote || !event.subject.starts_with(kStarved)) continue;
+    if (event.kind != EventKind::kNote || !event.subject.starts_with(kStarved) || !event.subject.ends_with(who))
+      continue;
     if (event.detail == kStarvedBegins) {
       windows.push_back({event.at, kNever, event.subject});
       continue;
@@ -76,15 +77,18 @@ std::vector<Window> starved_windows(const History& history) {
 }
 
 History without_starved_time(const History& history, const std::vector<Window>& starved, std::string_view error,
-                             const NoServer& no_server) {
+                             const std::vector<Window>& whole) {
   std::vector<SlowStretch> still;
   for (const Window& window : starved) still.push_back({window.from, window.to, 0});
   History calm = history;
-  std::erase_if(calm.operations, [&](const Operation& operation) {
+  const auto is_explained = [&](const Operation& operation) {
     if (served(history, operation) || !(error.empty() || error_class(history, operation) == error)) return false;
-    if (no_server.throughout(operation)) return false;
-    return explains(starved, operation.intended, std::min(operation.end, history.complete_until));
-  });
+    const Instant end = std::min(operation.end, history.complete_until);
+    return explains(starved, operation.intended, end) ||
+           (operation.function == Function::kUse && explains(whole, operation.intended, end));
+  };
+  std::erase_if(calm.operations, is_explained);
+  std::erase_if(calm.probes, is_explained);
   SlowClock(std::move(still)).apply(calm);
   return calm;
 }

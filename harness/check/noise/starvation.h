@@ -10,7 +10,6 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/check/noise/no_server.h"
 #include "harness/check/verdict.h"
 #include "harness/check/windows.h"
 
@@ -23,14 +22,14 @@ inline constexpr std::string_view kStarvedBegins = "begins";
 // The subject of a note whose detail is the hypervisor's share of the run's CPU time: "25 %". It changes no verdict.
 inline constexpr std::string_view kCpuSteal = "CPU steal";
 
-// In order, not overlapping; `what` says what was measured.
-[[nodiscard]] std::vector<Window> starved_windows(const History& history);
+// In order, not overlapping; `what` says what was measured. `who` selects "harness" or "cell".
+[[nodiscard]] std::vector<Window> starved_windows(const History& history, std::string_view who = {});
 
 // The history by that clock: every moment is earlier by the starved time before it. Left out are operations that were
 // not served and of whose time at least half was starved. Of these with `error` only those that have this class of
-// error, and none that had no server.
+// error. For a credential that is presented `whole` counts too, because it needs no server of its own (no_server.h).
 [[nodiscard]] History without_starved_time(const History& history, const std::vector<Window>& starved,
-                                           std::string_view error = {}, const NoServer& no_server = {});
+                                           std::string_view error = {}, const std::vector<Window>& whole = {});
 
 // How much there was, for "harness in time". Judged as a pass; run_checks() makes it inconclusive when it mattered.
 [[nodiscard]] CheckResult starvation_facts(const History& history, const std::vector<Window>& starved);
