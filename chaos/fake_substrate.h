@@ -87,6 +87,10 @@ class FakePods final : public Pods, public Hosts {
   }
   Result<int> may_go(const std::string&) override { return may; }
   Result<void> await_gone(const std::string&, const std::string&, Deadline) override { return {}; }
+  Result<std::vector<ContainerStatus>> containers(const std::string& node) override {
+    return std::vector<ContainerStatus>{{sidecar_of(node), "", true}};
+  }
+  std::function<Restarts(const std::string&)> sidecar_of = [](const std::string&) { return Restarts(); };
   Result<void> await_successor(const std::string&, const std::string&, Deadline) override { return {}; }
   // One whose place is nowhere while its host takes no pods.
   Result<std::string> host_of(const std::string& node) override {
@@ -228,7 +232,9 @@ class FakeSubstrate final : public Substrate,
   Result<std::string> show(std::string_view, const std::string& folder) override { return folder; }
   Result<void> create(const std::vector<NodeSpec>&) override { return {}; }
   [[nodiscard]] const std::vector<NodeSpec>& nodes() const override { return nodes_; }
+  std::string never_starts;  // a node
   Result<void> start(std::string_view node, std::string_view) override {
+    if (node == never_starts) return fail(ErrorKind::kUnavailable, "Kubernetes does not start it");
     running_[std::string(node)] = {++last_pid_};
     return {};
   }
@@ -285,6 +291,7 @@ class FakeSubstrate final : public Substrate,
   Result<void> wait_ended(std::string_view, std::string_view, Deadline) override { return {}; }
   [[nodiscard]] ProcessState state(std::string_view node, std::string_view) const override {
     ProcessState state;
+    state.started = true;
     state.running = !running_.at(std::string(node)).empty();
     return state;
   }

@@ -134,14 +134,16 @@ class StopNode final : public HostFault {
   // Its pods are the same ones; what was in their containers is gone.
   Result<void> undo() override {
     for (const Host& host : hurt_hosts()) CHAMBER_CHECK(hosts().start(host.name));
+    Result<void> outcome;  // a pod that does not come must not keep the others down
     const Deadline deadline = Deadline::in(kReturn);
     for (const Host& host : hurt_hosts()) {
       for (std::size_t i = 0; i < host.nodes.size(); ++i) {
-        CHAMBER_CHECK(pods().await_containers(host.nodes[i], deadline));
-        CHAMBER_CHECK(start_again(substrate(), host.nodes[i], host.ran[i]));
+        Result<void> started = pods().await_containers(host.nodes[i], deadline);
+        if (started) started = start_again(substrate(), host.nodes[i], host.ran[i]);
+        if (outcome) outcome = std::move(started);
       }
     }
-    return {};
+    return outcome;
   }
 
   [[nodiscard]] std::vector<std::string> restarted() const override {

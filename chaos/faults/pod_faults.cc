@@ -70,12 +70,14 @@ class PodFault : public Fault {
     return {};
   }
   Result<void> start_successors() {
+    Result<void> outcome;  // a pod that does not come must not keep the others down
     for (const Gone& pod : all_) {
       if (!pod.goes) continue;
-      CHAMBER_CHECK(pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor)));
-      CHAMBER_CHECK(start_again(substrate_, pod.node, pod.ran));
+      Result<void> started = pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor));
+      if (started) started = start_again(substrate_, pod.node, pod.ran);
+      if (outcome) outcome = std::move(started);
     }
-    return {};
+    return outcome;
   }
   [[nodiscard]] const FaultRequest& request() const { return request_; }
   [[nodiscard]] Substrate& substrate() const { return substrate_; }

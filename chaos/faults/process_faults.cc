@@ -39,6 +39,16 @@ class ProcessFault : public Fault {
     return {};
   }
 
+  // A node that does not start must not keep the others down.
+  Result<void> start_targets() {
+    Result<void> all;
+    for (std::size_t i = 0; i < ran_before_.size(); ++i) {
+      Result<void> started = start_again(substrate_, request_.targets[i], ran_before_[i]);
+      if (all) all = std::move(started);
+    }
+    return all;
+  }
+
   [[nodiscard]] const std::vector<std::vector<std::string>>& ran_before() const { return ran_before_; }
 
  private:
@@ -87,12 +97,7 @@ class Kill final : public ProcessFault {
     return proof;
   }
 
-  Result<void> undo() override {
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      CHAMBER_CHECK(start_again(substrate(), request().targets[i], ran_before()[i]));
-    }
-    return {};
-  }
+  Result<void> undo() override { return start_targets(); }
 
  private:
   std::vector<std::vector<std::string>> died_;
@@ -241,10 +246,7 @@ class LosePower final : public ProcessFault {
 
   Result<void> undo() override {
     CHAMBER_CHECK(join());
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      CHAMBER_CHECK(start_again(substrate(), request().targets[i], ran_before()[i]));
-    }
-    return {};
+    return start_targets();
   }
 
   [[nodiscard]] std::vector<std::string> restarted() const override { return request().targets; }

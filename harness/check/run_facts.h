@@ -1,6 +1,5 @@
 // Whether a run was one from which something can be learnt: its faults bit, its load ran, its history
-// is whole. What is amiss makes a run inconclusive; only check_upheld() and
-// check_nodes_recovered() can fail.
+// is whole. What is amiss makes a run inconclusive; only check_upheld() can fail.
 #pragma once
 
 #include <cstdint>
@@ -23,9 +22,6 @@ namespace chamber {
 // What a fault's end is noted with: the nodes that it stopped do their work again, or which one does not.
 inline constexpr std::string_view kUndone = "undone";
 inline constexpr std::string_view kNotRecovered = "not recovered: ";
-
-// Every node that a fault stopped did its work again after it was started: this one can fail.
-[[nodiscard]] CheckResult check_nodes_recovered(const History& history);
 
 // Every promise that faults and actions of this kind ("vault.rekey") looked at was held; one that was seen broken
 // fails, none at all is inconclusive.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/check/noise/starvation.h"
+#include "harness/check/recovery/nodes_recovered.h"
 #include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/testing/test_histories.h"

@@ -4,6 +4,8 @@
 #include <array>
 #include <limits>
 
+#include "harness/check/noise/no_server.h"
+#include "harness/check/recovery/nodes_recovered.h"
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
 #include "harness/check/service/passes.h"
@@ -128,7 +130,8 @@ std::vector<Mark> marks_of(const History& about) {
     if (event.kind == EventKind::kPhase) marks.push_back({at, event.subject + " " + event.detail});
     if (event.kind == EventKind::kBroken) marks.push_back({at, "broken: " + event.detail});
     const bool is_for_a_check = event.subject.starts_with(kDiskUseNote) || event.subject.starts_with(kTestRoundNote) ||
-                                event.subject == kAlertsSeen;
+                                event.subject.starts_with(kHealthyNode) ||
+                                event.subject.starts_with(kComponentOfLoad) || event.subject == kAlertsSeen;
     if (event.kind == EventKind::kNote && !is_for_a_check) {
       marks.push_back({at, event.detail.empty() ? event.subject : event.subject + ": " + event.detail});
     }

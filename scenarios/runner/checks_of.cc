@@ -7,6 +7,7 @@
 
 #include "harness/check/before_fault.h"
 #include "harness/check/exemptions.h"
+#include "harness/check/recovery/nodes_recovered.h"
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
@@ -166,6 +167,8 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   if (!plan.faults.empty()) {
     checks.push_back({"faults proved", check_faults_proved});
     checks.push_back({"nodes recovered", check_nodes_recovered});
+  } else {
+    checks.push_back({.name = "nodes recovered", .run = check_nodes_recovered, .applies = has_node_examination});
   }
   for (const language::LoadEntry& entry : plan.load) {
     const double expected = entry.rate->per_second() * seconds(*plan.duration);

@@ -114,6 +114,11 @@ bool is_kind_of_fault(const std::string& kind) {
   return std::any_of(kinds.begin(), kinds.end(), [&kind](const FaultKind& known) { return known.name == kind; });
 }
 
+bool is_of_servers(const Error& error) {
+  return error.kind() == ErrorKind::kUnavailable || error.kind() == ErrorKind::kTimeout ||
+         error.kind() == ErrorKind::kSystem;
+}
+
 // As upgrades are done: who leads hands over once, when all others are through.
 std::vector<std::string> leaders_last(Platform& platform, std::vector<std::string> nodes) {
   for (const std::string& role : platform.roles()) {
@@ -145,8 +150,12 @@ Random fault_random(const language::Plan& plan, std::size_t index) {
   return Random(plan.seed.value).fork(fmt::format("fault {}", index));
 }
 
-FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin)
-    : request_(request), recorder_(recorder), begin_(begin), hurt_(hurt_nodes(request)) {
+FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin, Duration healing_time)
+    : request_(request),
+      recorder_(recorder),
+      begin_(begin),
+      recovery_(std::max(kRecovery, healing_time)),
+      hurt_(hurt_nodes(request)) {
   outcomes_.resize(request.plan.faults.size());
   ends_.resize(request.plan.faults.size());
   starter_ = std::jthread([this] { start_each(); });
@@ -218,8 +227,8 @@ Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, con
   };
   upgrade.version = [&platform](const std::string& name) { return platform.version_of(name); };
   // Not bound to the run's stop: an interrupted one goes back, too.
-  upgrade.recover = [&platform](const std::string& name) {
-    return platform.recover(name, {{}, Deadline::in(kRecovery)});
+  upgrade.recover = [&platform, within = recovery_](const std::string& name) {
+    return platform.recover(name, {{}, Deadline::in(within)});
   };
   return upgrade;
 }
@@ -397,8 +406,10 @@ Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault
   }
   recorder_.event(EventKind::kFaultUndo, subject, "");
   Result<std::string> undone = undo(fault);
-  // A team's own undo that does not work makes the run inconclusive. Any other error is the harness's, and ends it.
-  if (!undone && undone.error().kind() == ErrorKind::kInput) {
+  // When a team's own undo or a server's answer is the cause, the fault is not proven and the examination of the nodes
+  // decides. On somebody else's platform a fault that may still be in place ends the run, as the harness's errors do.
+  if (!undone &&
+      (undone.error().kind() == ErrorKind::kInput || (is_of_servers(undone.error()) && request_.guard == nullptr))) {
     recorder_.event(EventKind::kFaultNotProved, subject, undone.error().message());
     outcome.proof.clear();
     undone = "not undone: " + undone.error().message();
@@ -430,25 +441,34 @@ void FaultSchedule::found(const language::FaultEntry& entry, const std::string& 
 }
 
 Result<std::string> FaultSchedule::undo(Fault& fault) {
-  CHAMBER_CHECK(fault.undo());
+  const Result<void> undone = fault.undo();
   const std::vector<std::string> nodes = fault.restarted();
+  if (!undone && (nodes.empty() || !is_of_servers(undone.error()))) return tl::unexpected(undone.error());
+  // A server that has not started yet still gets its time to recover.
+  if (!undone) recorder_.event(EventKind::kNote, "undoing " + fault.describe(), undone.error().message());
   // All at once: one whose quorum is down with it can't do its work before the others do.
   std::vector<std::string> problems(nodes.size());
   std::vector<std::function<Result<void>()>> work;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     work.emplace_back([&, i]() -> Result<void> {
       if (request_.stop.stop_requested()) return {};
-      const auto recovered = request_.platform.recover(nodes[i], {request_.stop, Deadline::in(kRecovery)});
+      const auto recovered = request_.platform.recover(nodes[i], {request_.stop, Deadline::in(recovery_)});
       if (!recovered && !request_.stop.stop_requested()) problems[i] = recovered.error().message();
       return {};
     });
   }
   CHAMBER_CHECK(side_by_side(work));
+  std::vector<std::string> lost;
+  const std::lock_guard lock(mutex_);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     // A node that was started again and doesn't come back is for the checks to judge, not the end of the run.
-    if (!problems[i].empty()) return fmt::format("{}{}: {}", kNotRecovered, nodes[i], problems[i]);
+    if (problems[i].empty()) continue;
+    given_up_.insert(nodes[i]);
+    lost.push_back(fmt::format("{}: {}", nodes[i], problems[i]));
   }
-  return std::string(kUndone);
+  if (lost.empty()) return std::string(kUndone);
+  if (!undone) lost.push_back(undone.error().message());
+  return fmt::format("{}{}", kNotRecovered, fmt::join(lost, "; "));
 }
 
 }  // namespace chamber

@@ -7,6 +7,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -25,9 +26,11 @@ namespace chamber {
 class FaultSchedule {
  public:
   // Times count from `begin`. Stopping ends every fault at once; undoing is never skipped.
-  FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin);
+  FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin, Duration healing_time);
   // Waits for the last to be undone and its nodes to do their work again. kHarness names what could not be undone.
   Result<std::vector<FaultOutcome>> finish();
+  // The nodes that did not recover from a fault. After finish().
+  [[nodiscard]] const std::set<std::string>& given_up() const { return given_up_; }
   // What is on now, for people. Any thread.
   [[nodiscard]] std::vector<std::string> under_way() const;
   // How long the scenario's clock has stood still so far (FaultSpec::stops_clock). Any thread.
@@ -75,9 +78,11 @@ class FaultSchedule {
   const RunRequest& request_;
   Recorder& recorder_;
   Instant begin_;
+  Duration recovery_;  // for a restarted node
   HurtNodes hurt_;
   mutable std::mutex mutex_;
   std::vector<std::string> under_way_;
+  std::set<std::string> given_up_;
   mutable std::mutex clock_mutex_;
   Duration postponed_{};
   std::optional<Instant> stopped_since_;

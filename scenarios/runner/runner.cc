@@ -8,6 +8,7 @@
 
 #include "fixtures/broken/breakages.h"
 #include "fixtures/platform/acts.h"
+#include "fixtures/platform/examination.h"
 #include "harness/base/eventually.h"
 #include "harness/cell/target_list.h"
 #include "harness/history/reader.h"
@@ -24,6 +25,7 @@
 #include "scenarios/runner/clock_watch.h"
 #include "scenarios/runner/disk_watch.h"
 #include "scenarios/runner/fault_schedule.h"
+#include "scenarios/runner/nodes/final_examination.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
@@ -34,6 +36,8 @@ namespace {
 
 constexpr Duration kPrepare = std::chrono::seconds(30);
 constexpr Duration kFinish = std::chrono::seconds(60);
+// For a load whose servers are all down: enough to record that they do not answer.
+constexpr Duration kFinishWithoutServer = std::chrono::seconds(2);
 constexpr Duration kClockJump = std::chrono::seconds(5);
 constexpr Duration kLiveEvery = std::chrono::seconds(1);
 
@@ -142,6 +146,9 @@ class Run {
     if (CHAMBER_TRY(commits_asynchronously(request_.platform))) {
       recorder_->event(EventKind::kNote, kAsynchronousCommits, "a failover can lose acknowledged commits");
     }
+    record_components_of_loads(plan_, *recorder_);
+    healing_time_ = longest_healing_time(request_.platform.components());
+    budgets_before_ = request_.platform.budgets();
     CHAMBER_CHECK(hurt_under_load());
     const std::string stopped = request_.guard == nullptr ? "" : request_.guard->why_stopped();
     if (!stopped.empty()) recorder_->event(EventKind::kNote, kStoppedEarly, stopped);
@@ -174,7 +181,7 @@ class Run {
     // Elsewhere the servers are no processes that this one sees.
     load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
     const Instant begin = now();
-    FaultSchedule faults(request_, *recorder_, begin);
+    FaultSchedule faults(request_, *recorder_, begin, healing_time_);
     schedule = &faults;
     Acts acts(request_.platform, broken_, begin + *plan_.duration / 3);
     const std::jthread jump = jump_clock_amid(begin + *plan_.duration / 3);
@@ -201,6 +208,8 @@ class Run {
     if (!sleep_until(now() + *plan_.settle, request_.stop)) return {};
     disks.finish();
     alerts.finish();
+    loads_without_server_ = record_final_examination(request_, *recorder_, healing_time_, faults.given_up());
+    if (request_.stop.stop_requested()) return {};
     request_.progress("final", "running the final reads");
     CHAMBER_CHECK(read_at_last());
     for (const auto& observer : observers) CHAMBER_CHECK(observer->finish());
@@ -222,7 +231,9 @@ class Run {
   Result<void> read_at_last() {
     return side_by_side(parts_, [this](Part& part) -> Result<void> {
       load::Session session(recorder_.get(), part.workload->name(), numbers_);
-      const auto finished = part.workload->finish(session, request_.stop, Deadline::in(kFinish));
+      const bool has_server = std::ranges::count(loads_without_server_, *part.entry->name()) == 0;
+      const auto finished =
+          part.workload->finish(session, request_.stop, Deadline::in(has_server ? kFinish : kFinishWithoutServer));
       // Without its last look the checks have no end to judge by, and say so themselves.
       if (!finished) recorder_->event(EventKind::kNote, part.workload->name(), finished.error().message());
       return {};
@@ -243,8 +254,10 @@ class Run {
 
   Result<void> judge(const std::stop_token& stop) {
     const History history = CHAMBER_TRY(load_history(request_.history_file));
-    const auto budgets =
-        with_derived_budgets(request_.platform.definitions(), plan_, CHAMBER_TRY(request_.platform.budgets()));
+    // The settings of a pod that did not come back cannot be read any more.
+    Result<NamedBudgets> live = request_.platform.budgets();
+    if (!live) live = budgets_before_;
+    const auto budgets = with_derived_budgets(request_.platform.definitions(), plan_, CHAMBER_TRY(std::move(live)));
     CHAMBER_CHECK(save_budgets(budgets, request_.history_file.parent_path()));
     const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan_, budgets, stop));
     request_.progress("check", fmt::format("{} checks", checks.size()));
@@ -266,6 +279,9 @@ class Run {
   std::vector<Part> parts_;
   load::ProcessNumbers numbers_;
   std::unique_ptr<Recorder> recorder_;
+  Duration healing_time_{};
+  Result<NamedBudgets> budgets_before_;
+  std::vector<std::string> loads_without_server_;
   RunOutcome outcome_;
 };
 

@@ -1,0 +1,110 @@
+#include "harness/check/recovery/nodes_recovered.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <sstream>
+
+#include "harness/check/run_facts.h"
+
+namespace chamber {
+namespace {
+
+using TextByNode = std::map<std::string, std::string>;
+
+TextByNode node_notes(const History& history, std::string_view prefix) {
+  TextByNode notes;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject.starts_with(prefix))
+      notes[event.subject.substr(prefix.size())] = event.detail;
+  }
+  return notes;
+}
+
+// A server that requests bring down looks healthy once the load has ended.
+TextByNode restart_loops_under_load(const History& history) {
+  std::map<std::string, std::vector<Instant>> exits;  // since the last fault
+  Instant load_end = kNever;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kFaultEnd) exits.clear();
+    if (event.kind == EventKind::kLoadEnd) load_end = std::min(load_end, event.at);
+    if (event.kind == EventKind::kNote && event.subject.starts_with(kRestartedNode) && event.at < load_end)
+      exits[event.subject.substr(kRestartedNode.size())].push_back(event.at);
+  }
+  TextByNode loops;
+  for (const auto& [node, times] : exits) {
+    if (times.size() < 3) continue;
+    const Duration interval = (times.back() - times.front()) / (std::ssize(times) - 1);
+    if (times.back() + 2 * interval < load_end) continue;
+    loops[node] = fmt::format("it is in a restart loop under load: {} restarts without a fault, the last at {}",
+                              times.size(), history.when(times.back()));
+  }
+  return loops;
+}
+
+void list_nodes(const TextByNode& nodes, std::string_view state, CheckResult& result) {
+  for (const auto& [node, seen] : nodes) {
+    std::istringstream lines(seen);
+    std::string line;
+    std::getline(lines, line);
+    result.evidence.push_back(fmt::format("{} {}: {}", node, state, line));
+    while (std::getline(lines, line)) result.evidence.push_back("  " + line);
+  }
+}
+
+std::string first_node_of(const TextByNode& nodes) {
+  const auto& [node, seen] = *nodes.begin();
+  return fmt::format("{}: {}", node, seen.substr(0, seen.find('\n')));
+}
+
+}  // namespace
+
+bool has_node_examination(const History& history) {
+  return std::ranges::any_of(std::array{kHealthyNode, kUnhealthyNode, kUnexaminedNode},
+                             [&](std::string_view prefix) { return !node_notes(history, prefix).empty(); });
+}
+
+CheckResult check_nodes_recovered(const History& history) {
+  CheckResult result;
+  result.check = "nodes recovered";
+  std::size_t ended = 0;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kFaultEnd) continue;
+    ++ended;
+    if (!event.detail.starts_with(kNotRecovered)) continue;
+    result.evidence.push_back(fmt::format("{} at {}: {}", event.subject, history.when(event.at), event.detail));
+  }
+  const bool came_back = result.evidence.empty();
+  result.judgement = came_back ? Judgement::kPass : Judgement::kFail;
+  result.summary = came_back
+                       ? fmt::format("all nodes recovered after each of {} faults", ended)
+                       : fmt::format("a node did not recover after {} of {} faults", result.evidence.size(), ended);
+  if (!has_node_examination(history)) return result;
+
+  TextByNode unhealthy = node_notes(history, kUnhealthyNode);
+  TextByNode healthy = node_notes(history, kHealthyNode);
+  const TextByNode unknown = node_notes(history, kUnexaminedNode);
+  const std::size_t nodes = unhealthy.size() + healthy.size() + unknown.size();
+  for (const auto& loop : restart_loops_under_load(history)) {
+    if (healthy.erase(loop.first) > 0) unhealthy.insert(loop);
+  }
+  list_nodes(unhealthy, "is unhealthy", result);
+  list_nodes(unknown, "could not be examined", result);
+  list_nodes(healthy, "is healthy", result);
+  if (!unhealthy.empty()) {
+    result.judgement = Judgement::kFail;
+    result.summary =
+        fmt::format("{} of {} nodes unhealthy at the end; {}", unhealthy.size(), nodes, first_node_of(unhealthy));
+  } else if (came_back && !unknown.empty()) {
+    result.judgement = Judgement::kInconclusive;
+    result.summary =
+        fmt::format("{} of {} nodes could not be examined; {}", unknown.size(), nodes, first_node_of(unknown));
+  } else if (came_back) {
+    result.summary = fmt::format("{0} of {0} nodes healthy at the end", nodes);
+  }
+  return result;
+}
+
+}  // namespace chamber

@@ -1,0 +1,51 @@
+#include "scenarios/runner/nodes/final_examination.h"
+
+#include "fixtures/platform/examination.h"
+#include "harness/check/noise/no_server.h"
+#include "harness/check/recovery/nodes_recovered.h"
+#include "scenarios/runner/affected_loads.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+std::string health_subject(const NodeHealth& health) {
+  if (health.state == NodeHealth::State::kHealthy) return std::string(kHealthyNode) + health.node;
+  return std::string(health.state == NodeHealth::State::kUnknown ? kUnexaminedNode : kUnhealthyNode) + health.node;
+}
+
+}  // namespace
+
+void record_components_of_loads(const language::Plan& plan, Recorder& recorder) {
+  for (const language::LoadEntry& load : plan.load) {
+    const language::WorkloadSpec& spec = *language::standard_vocabulary().workload(*load.workload);
+    for (const std::string& component : {spec.component, spec.stores_in}) {
+      if (component.empty() || load.name()->starts_with(component + ".")) continue;
+      recorder.event(EventKind::kNote, std::string(kComponentOfLoad) + *load.name(), component);
+    }
+  }
+}
+
+std::vector<std::string> record_final_examination(const RunRequest& request, Recorder& recorder, Duration patience,
+                                                  std::set<std::string> given_up) {
+  Platform& platform = request.platform;
+  request.progress("nodes", fmt::format("examining every node; an unhealthy one gets {} to recover", human(patience)));
+  const auto nodes = examine_nodes(platform.substrate(), platform.components(),
+                                   {.patience = patience,
+                                    .given_up = std::move(given_up),
+                                    .pods_may_be_removed = platform.context().deployer != nullptr,
+                                    .stop = request.stop});
+  if (!nodes) return {};
+  std::vector<std::string> down;
+  for (const NodeHealth& health : *nodes) {
+    recorder.event(EventKind::kNote, health_subject(health), health.seen);
+    if (health.state == NodeHealth::State::kHealthy) continue;
+    request.progress("nodes", health_subject(health) + ": " + health.seen.substr(0, health.seen.find('\n')));
+    if (health.state == NodeHealth::State::kDown) down.push_back(health.node);
+  }
+  std::vector<std::string> loads = loads_that_need(request.plan, platform.substrate().nodes(), down);
+  for (const std::string& load : loads) recorder.event(EventKind::kNote, std::string(kNoServerLeftFor) + load, "");
+  return loads;
+}
+
+}  // namespace chamber
