@@ -1,19 +1,11 @@
 #include "harness/load/session.h"
 
 #include <algorithm>
-#include <deque>
-#include <numeric>
 #include <utility>
 
 #include "harness/history/begun.h"
 
 namespace chamber::load {
-namespace {
-
-// The longest that one look at what is left may take before another is tried.
-constexpr Duration kAnswer = std::chrono::seconds(10);
-
-}  // namespace
 
 Session::Session(Recorder* recorder, std::string_view workload, ProcessNumbers& numbers)
     : recorder_(recorder), numbers_(numbers), workload_name_(workload), process_(numbers.next()) {
@@ -69,24 +61,6 @@ void Session::give_up(Invocation invocation, Instant intended) {
 Result<void> Session::look_at_last(Client& client, const Invocation& invocation, std::string what,
                                    const std::stop_token& stop, Deadline deadline) {
   return eventually({std::move(what), deadline, stop}, [&] { return look(client, invocation, deadline); });
-}
-
-Result<void> Session::look_at_last_of_keys(Client& client, std::uint64_t keys, const std::stop_token& stop,
-                                           Deadline deadline) {
-  std::deque<std::uint64_t> unread(keys);
-  std::iota(unread.begin(), unread.end(), std::uint64_t{0});
-  return eventually({"the final reads", deadline, stop}, [&]() -> Result<void> {
-    while (!unread.empty()) {
-      if (stop.stop_requested()) return fail(ErrorKind::kUnavailable, "{} keys are not read yet", unread.size());
-      const std::uint64_t key = unread.front();
-      unread.pop_front();
-      Result<void> read = look(client, {.function = Function::kRead, .key = key}, deadline.within(kAnswer));
-      if (read) continue;
-      unread.push_back(key);
-      return std::move(read).context(fmt::format("the final read of key {}", key));
-    }
-    return {};
-  });
 }
 
 Result<void> Session::look(Client& client, const Invocation& invocation, Deadline deadline) {

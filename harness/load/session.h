@@ -48,8 +48,6 @@ class Session {
   // the last answer.
   Result<void> look_at_last(Client& client, const Invocation& invocation, std::string what, const std::stop_token& stop,
                             Deadline deadline);
-  // The same for reads of the keys 0 to keys - 1, one after the other; one that fails is tried again after the others.
-  Result<void> look_at_last_of_keys(Client& client, std::uint64_t keys, const std::stop_token& stop, Deadline deadline);
   // Records a note under the name of the workload.
   void note(std::string_view text);
   [[nodiscard]] std::uint32_t process() const { return process_; }

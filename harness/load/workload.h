@@ -50,11 +50,6 @@ class Client {
   virtual Reply run(const Invocation& invocation, Deadline deadline) = 0;
 };
 
-// What most clients do next, under one of so many keys: with the probability `reads` a read, otherwise `change` with
-// the next value, which nobody has used.
-[[nodiscard]] Invocation read_or_change(Random& random, std::uint64_t keys, double reads, Function change,
-                                        std::atomic<std::int64_t>& next_value);
-
 class Workload {
  public:
   virtual ~Workload() = default;

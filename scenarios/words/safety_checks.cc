@@ -53,8 +53,8 @@ Checks linearizable(const CheckRequest& request) {
       {.workload = request.subject(), .limits = limits_of(request), .accounts_for_writes = true});
 }
 
-// The invariant judges the final state, and leaves the other reads to their own invariants. A scenario that lists the
-// check also asks for the writes that were overwritten.
+// The invariant is content with the final state. A scenario that lists the check also wants most of the overwritten
+// values verified.
 Checks no_lost_acks(const CheckRequest& request) {
   const WorkloadModel model = CHAMBER_TRY(judged_model(request));
   if (model.data == Data::kAccounts) return balances(request, model, false);
@@ -64,7 +64,7 @@ Checks no_lost_acks(const CheckRequest& request) {
   const bool are_reads_fresh =
       !model.lags && !model.not_guaranteed.contains("linearizable") && !model.not_guaranteed.contains("no_stale_reads");
   const NoLostAcksOptions options{
-      .workload = request.subject(), .every_read = is_listed && are_reads_fresh, .needs_most_verified = is_listed};
+      .workload = request.subject(), .every_read = are_reads_fresh, .needs_most_verified = is_listed};
   std::vector<Check> checks = CHAMBER_TRY(one(request.name(), check_no_lost_acks, options));
   if (model.lags && !is_listed) {
     // Up to version 0.5.0 such a workload tried no final reads.

@@ -136,8 +136,8 @@ class HandedOut {
     } else if (result_.operations == 0) {
       result_.summary += "; none was used";
     } else if (!unanswered_.empty()) {
-      result_.summary +=
-          fmt::format("; {} were not tried at the end, the first {}", unanswered_.size(), unanswered_.front());
+      result_.summary += fmt::format("; {} were not tried at the end, the first {}, and are not verified",
+                                     unanswered_.size(), unanswered_.front());
     } else if (seen_too_little(alive_, issued_)) {
       result_.summary += kSeenTooLittle;
     } else if (revoked_ == 0) {

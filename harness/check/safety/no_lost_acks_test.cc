@@ -6,6 +6,9 @@
 #include <iostream>
 #include <map>
 
+#include "harness/check/evidence.h"
+#include "harness/check/linearizability/linearizable.h"
+#include "harness/check/safety/key_record.h"
 #include "harness/check/testing/test_histories.h"
 
 namespace chamber {
@@ -106,6 +109,22 @@ TEST(NoLostAcks, AnElementWithoutAValueIsInconclusive) {
   const CheckResult result = check_acks(builder.history());
   EXPECT_EQ(result.judgement, Judgement::kInconclusive);
   EXPECT_THAT(result.summary, HasSubstr("without a value"));
+}
+
+TEST(NoLostAcks, TheEvidenceSaysWhenAnObjectVanished) {
+  HistoryBuilder builder;
+  const std::uint16_t denied = builder.history().intern(kDeniedObject);
+  builder.add("append", 1, Function::kWrite, 1, 7, 1000, 1001);
+  builder.add("append", 2, Function::kRead, 1, 7, 2000, 2001);
+  builder.add("append", 3, Function::kRead, 1, 7, 199'000, 199'001);
+  builder.add("append", 4, Function::kRead, 1, std::nullopt, 201'000, 201'001, Outcome::kFail).error = denied;
+  builder.add("append", 5, Function::kRead, 1, std::nullopt, 250'000, 250'001, Outcome::kFail).error = denied;
+  builder.add("append", 6, Function::kRead, 1, std::nullopt, 304'000, 304'001).final = true;
+  for (const CheckResult& result :
+       {check_acks(builder.history()), check_linearizable(builder.history(), {.accounts_for_writes = true})}) {
+    EXPECT_THAT(shortened_evidence(result.evidence, 6),
+                testing::IsSupersetOf({HasSubstr("last good read: process 3"), HasSubstr("first denial: process 4")}));
+  }
 }
 
 // The twin counts, for each element of one key, what the definition says.

@@ -8,6 +8,7 @@
 #include "harness/check/safety/rollback.h"
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/testing/test_histories.h"
+#include "harness/check/testing/test_transactions.h"
 
 namespace chamber {
 namespace {
@@ -35,6 +36,25 @@ TEST(ValidReads, AListMayLackElementsAndOrderConcurrentOnesFreely) {
 TEST(ValidReads, AListMayNotShowAnythingElse) {
   for (const std::vector<std::int64_t>& shown : {std::vector<std::int64_t>{2, 1}, {1, 1}, {1, 4}, {1, 5}, {6}, {7}}) {
     EXPECT_EQ(judge_list_read(shown).judgement, Judgement::kFail) << testing::PrintToString(shown);
+  }
+}
+
+TEST(ValidReads, ConcurrentAppendsKeepTheOrderInWhichTheyWereRead) {
+  TxnHistory run;
+  run.add({append(0, 1)}).add({append(0, 2)}).add({append(0, 3)});
+  run.add({list(0, {3, 1})}, 50, 60).add({list(0, {3, 2, 1})}, 200, 210);
+  EXPECT_EQ(check_valid_reads(run.history(), "").judgement, Judgement::kPass);
+  run.add({list(0, {3, 1, 2})}, 300, 310);
+  EXPECT_EQ(check_valid_reads(run.history(), "").judgement, Judgement::kFail);
+}
+
+TEST(NoStaleReads, AnUnknownTransactionThatWasSeenMustStayAsAWhole) {
+  for (const Micro& later : {list(0, {1}), list(1, {})}) {
+    TxnHistory run;
+    run.add({append(0, 1)}, 0, 10).add({append(0, 2), append(1, 3)}, 20, 30, Outcome::kUnknown);
+    run.add({list(0, {1, 2})}, 100, 110).add({later}, 105, 115);
+    EXPECT_EQ(check_no_stale_reads(run.history(), "").judgement, Judgement::kPass);
+    EXPECT_EQ(check_no_stale_reads(run.add({later}, 200, 210).history(), "").judgement, Judgement::kFail);
   }
 }
 
