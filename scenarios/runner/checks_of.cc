@@ -170,9 +170,6 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   } else {
     checks.push_back({.name = "nodes recovered", .run = check_nodes_recovered, .applies = has_node_examination});
   }
-  else {
-    checks.push_back({.name = "nodes recovered", .run = check_nodes_recovered, .applies = has_node_examination});
-  }
   for (const language::LoadEntry& entry : plan.load) {
     const double expected = entry.rate->per_second() * seconds(*plan.duration);
     const auto least = static_cast<std::uint64_t>(expected * kEnoughShare);
