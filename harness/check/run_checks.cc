@@ -12,6 +12,7 @@
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
+#include "harness/check/service/kinds.h"
 
 namespace chamber {
 namespace {
@@ -167,10 +168,13 @@ Verdict run_checks(const History& history, std::span<const Check> checks) {
   const bool steady = clock.judgement == Judgement::kPass;
   // Said only when there is something to say: a history of another tool has no such notes.
   if (!steady) results.push_back(clock);
-  Excuses excuses(history);
+  // Checks of data need to see a conflict as what it was.
+  const std::optional<History> stuck = with_stuck_conflicts_failed(history);
+  const History& of_service = stuck ? *stuck : history;
+  Excuses excuses(of_service);
   for (const Check& check : checks) {
     if (check.applies && !check.applies(history)) continue;
-    results.push_back(run_one(history, check));
+    results.push_back(run_one(check.judges_time ? of_service : history, check));
     const std::string reason = check.not_enforced.empty() ? results.back().not_enforced : check.not_enforced;
     if (!reason.empty()) set_aside(reason, results.back());
     excuses.consider(check, results.back());

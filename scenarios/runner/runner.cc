@@ -117,6 +117,10 @@ load::LoadOptions options_of(const language::LoadEntry& entry, const language::P
   options.tail_most = kLongestTail;
   options.seed = Random(*plan.seed).fork(*entry.name()).next();
   options.operation_timeout = *entry.timeout;
+  // Twice a second, but not more often than the load itself.
+  options.probes.every = std::chrono::duration_cast<Duration>(
+      std::chrono::duration<double>(1 / std::clamp(entry.rate->per_second(), 0.1, 2.0)));
+  options.probes.timeout = std::max(options.probes.timeout, *entry.timeout);
   options.workers_most = static_cast<std::uint32_t>(**entry.clients);
   return options;
 }
