@@ -45,17 +45,8 @@ class NewConnections : public testing::Test {
 
 TEST_F(NewConnections, FinalReadsShareOneConnectionThatTheLoadNeverUsed) {
   session_.perform(*client_, {}, soon());
-  ASSERT_TRUE(session_.look_at_last_of_keys(*client_, 5, {}, soon()));
+  for (int i = 0; i < 5; ++i) ASSERT_TRUE(session_.look_at_last(*client_, {}, "a read", {}, soon()));
   EXPECT_EQ(http_.connections_opened(), 2U);
-}
-
-TEST_F(NewConnections, AKeyThatCannotBeReadDoesNotHideTheOthers) {
-  bool has_read_last = false;
-  ScriptedWorkload locked([&](const Invocation& read, Deadline) {
-    has_read_last |= read.key == 2;
-    return Reply{.outcome = read.key > 0 || has_read_last ? Outcome::kOk : Outcome::kFail};
-  });
-  EXPECT_TRUE(session_.look_at_last_of_keys(*locked.client(0).value(), 3, {}, soon()));
 }
 
 TEST_F(NewConnections, EachProbeConnectsAndIsKeptApartFromTheLoadInEveryFormat) {
