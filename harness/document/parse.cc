@@ -78,6 +78,8 @@ class TreeBuilder : public YAML::EventHandler {
       : places_(places), limits_(limits), mistakes_(mistakes) {}
 
   [[nodiscard]] bool complete() const { return complete_; }
+  // Where the last value began, from 0.
+  [[nodiscard]] int last_line() const { return last_line_; }
   [[nodiscard]] Node take_root() { return std::move(root_); }
   // Where the innermost list or map that is not closed yet begins; null when there is none.
   [[nodiscard]] const Source* innermost() const { return open_.empty() ? nullptr : &open_.back().node.source; }
@@ -109,6 +111,9 @@ class TreeBuilder : public YAML::EventHandler {
     node.kind = Node::Kind::kScalar;
     node.text = value;
     node.quoted = tag == "!";
+    if (const auto space = node.quoted ? std::nullopt : find_unicode_space(value);
+        space && is_misplaced(value, space->offset))
+      throw TooMuch{node.source, space->what};
     finish(std::move(node));
   }
 
@@ -129,11 +134,23 @@ class TreeBuilder : public YAML::EventHandler {
     Node node;
     std::optional<Node> key;                        // of a map, while its value is awaited
     std::unordered_map<std::string, Source> known;  // where each key stands first
+    int key_line = 0;
   };
+
+  // Inside a sentence a Unicode space is text. In a key, or after a first word like "key:" or "-", it was meant as
+  // syntax.
+  [[nodiscard]] bool is_misplaced(std::string_view value, std::size_t space) const {
+    if (!open_.empty() && open_.back().node.kind == Node::Kind::kMap && !open_.back().key) return true;
+    const bool follows_its_key = !open_.empty() && open_.back().key && open_.back().key_line == last_line_;
+    const std::string_view before = value.substr(0, space);
+    return !follows_its_key && before.find(' ') == std::string_view::npos &&
+           (before.empty() || before == "-" || before.ends_with(':'));
+  }
 
   Node begin(const YAML::Mark& mark, YAML::anchor_t anchor, const std::string& tag) {
     Node node;
     node.source = places_.at(mark);
+    last_line_ = mark.line;
     if (++nodes_ > limits_.nodes) {
       throw TooMuch{node.source, fmt::format("more than {} values in one document", limits_.nodes)};
     }
@@ -171,6 +188,7 @@ class TreeBuilder : public YAML::EventHandler {
       parent.node.items.push_back(std::move(node));
     } else if (!parent.key) {
       parent.key = std::move(node);
+      parent.key_line = last_line_;
     } else {
       add_entry(parent, std::move(node));
       parent.key.reset();
@@ -207,6 +225,7 @@ class TreeBuilder : public YAML::EventHandler {
   std::vector<Open> open_;
   Node root_;
   std::size_t nodes_ = 0;
+  int last_line_ = 0;
   bool complete_ = false;
 };
 
@@ -245,6 +264,8 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
                  fmt::format("the document has {} bytes; the maximum is {}", text.size(), limits.bytes));
     return std::nullopt;
   }
+  const std::string lines = without_lone_cr(text);
+  text = lines;
   Places places(text, name);
   if (const auto bad = find_bad_byte(text)) {
     mistakes.add(places.at_byte(bad->offset), bad->what);
@@ -252,7 +273,7 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
   }
   TreeBuilder builder(places, limits, mistakes);
   try {
-    std::istringstream stream{std::string(text)};
+    std::istringstream stream{lines};
     YAML::Parser parser(stream);
     while (parser.HandleNextDocument(builder)) {
     }
@@ -260,6 +281,11 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
     mistakes.add(too_much.where, too_much.what);
     return std::nullopt;
   } catch (const YAML::Exception& error) {
+    // The parser notices a missing space only at the next key.
+    if (const auto space = find_wrong_space(text, builder.last_line(), error.mark.line)) {
+      mistakes.add(places.at_byte(space->offset), space->what);
+      return std::nullopt;
+    }
     // What is not closed is noticed far behind, often at the end of the text: say where it was opened.
     const bool unclosed = error.msg == YAML::ErrorMsg::END_OF_MAP_FLOW || error.msg == YAML::ErrorMsg::END_OF_SEQ_FLOW;
     const Source* const opened = unclosed ? builder.innermost() : nullptr;

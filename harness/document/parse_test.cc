@@ -7,6 +7,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "harness/document/scalars.h"
+
 namespace chamber::document {
 namespace {
 
@@ -141,6 +143,34 @@ TEST_F(ReadText, ReadsRegularFilesOnly) {
   ASSERT_EQ(::mkfifo((folder_ / "pipe").c_str(), 0600), 0);
   EXPECT_EQ(read_text(folder_ / "pipe").error().message(), (folder_ / "pipe").string() + ": not a regular file");
   EXPECT_EQ(read_text(folder_ / "pipe").error().kind(), ErrorKind::kInput);
+}
+
+TEST(Parse, ReadsEveryLineEnd) {
+  EXPECT_EQ(tree("# comment\ra: 1\r\rb: 2\r").find("b")->source.text(), "a.yaml:4:4");
+  EXPECT_EQ(tree("a: 1\r\nb: 2\rc: 3\n").find("c")->source.text(), "a.yaml:3:4");
+}
+
+TEST(Parse, NamesASpaceThatIsNone) {
+  const std::vector<std::pair<std::string, std::string>> rows{
+      {"a:\u00a0text\nb: 2\n", "a no-break space (U+00A0)"},
+      {"a: 1\nb:\u00a0text\nc: 2\n", "a.yaml:2:"},
+      {"a:\n\u00a0\u00a0b: 1\n", "a.yaml:2:1: a no-break space"},
+      {"a:\n  -\u00a0x\n", "a.yaml:2:3: a no-break space"},
+      {"a: {b: 1,\u2003c: 2}\n", "U+2003"},
+      {"a: 1\n\u200bb: 2\n", "a.yaml:2:1: a zero-width space"},
+      {"a:\n\t- 1\n", "a.yaml:2:1: a tab"},
+      {"a:\n  b: 1\n\tc: 2\n", "a.yaml:3:1: a tab"},
+      {"a:\n\tb: 1\n", "a.yaml:2:1: a tab"}};
+  for (const auto& [text, expected] : rows)
+    EXPECT_NE(complaint(text).find(expected), std::string::npos) << text << complaint(text);
+  EXPECT_EQ(complaint("a: Note:\u00a010\u00a0s\nb: |\n  x\n  \ty\n  \u00a0z\nc:\t1 # \u00a0\n"), "");
+}
+
+TEST(Parse, BooleansHaveThreeSpellings) {
+  Mistakes mistakes;
+  for (const char* text : {"true", "True", "TRUE"}) EXPECT_EQ(flag().read(tree(text), mistakes), true);
+  for (const char* text : {"false", "False", "FALSE"}) EXPECT_EQ(flag().read(tree(text), mistakes), false);
+  for (const char* text : {"tRUE", "yes", "'True'"}) EXPECT_EQ(flag().read(tree(text), mistakes), std::nullopt);
 }
 
 }  // namespace

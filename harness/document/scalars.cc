@@ -94,7 +94,9 @@ Shape<std::string> label(std::string what) {
 
 Shape<bool> flag() {
   const auto parse = [](const Node& node) -> Parsed<bool> {
-    if (!node.quoted && (node.text == "true" || node.text == "false")) return node.text == "true";
+    const bool is_true = node.text == "true" || node.text == "True" || node.text == "TRUE";
+    const bool is_false = node.text == "false" || node.text == "False" || node.text == "FALSE";
+    if (!node.quoted && (is_true || is_false)) return is_true;
     return tl::unexpected(fmt::format("{} is neither true nor false", quote(node.text)));
   };
   return scalar<bool>("true or false", {{"type", "boolean"}}, parse, [](bool value) { return Json(value); });
