@@ -6,6 +6,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "harness/history/operation.h"
+
 namespace chamber::matrix {
 namespace {
 
@@ -13,6 +15,9 @@ using nlohmann::json;
 
 // A pass of one of these means that no acknowledged write was lost.
 constexpr std::array<std::string_view, 3> kDurabilityChecks = {"no_lost_acks ", "linearizable ", "set_full "};
+// These can show lost or damaged data, but their pass does not rule out a loss.
+constexpr std::array<std::string_view, 7> kIntegrityChecks = {
+    "bank ", "isolation ", "list-append ", "rw-register ", "valid_reads ", "credentials_live ", "audit_complete "};
 
 // The harm that the checks showed.
 struct Harm {
@@ -20,13 +25,22 @@ struct Harm {
   bool data_loss = false;
 };
 
-std::string clients_line(const json& workload) {
+std::string clients_line(const json& workload, bool conflicts_are_served) {
   const auto name = workload.at("name").get<std::string>();
   const auto all = workload.at("operations").get<std::uint64_t>();
-  const auto failed = workload.at("fail").get<std::uint64_t>() + workload.at("unknown").get<std::uint64_t>();
-  if (failed == 0) return fmt::format("{}: all {} operations succeeded", name, all);
+  std::uint64_t conflicts = 0;
+  json errors = json::array();
+  for (const json& error : workload.at("errors")) {
+    if (conflicts_are_served && error.at("error").get<std::string>() == kConflict && error.at("outcome") == "fail") {
+      conflicts += error.at("count").get<std::uint64_t>();
+    } else {
+      errors.push_back(error);
+    }
+  }
+  const auto failed =
+      workload.at("fail").get<std::uint64_t>() + workload.at("unknown").get<std::uint64_t>() - conflicts;
+  if (failed == 0) return fmt::format("{}: all {} operations were served", name, all);
   std::string line = fmt::format("{}: {} of {} operations failed", name, failed, all);
-  const json& errors = workload.at("errors");
   const auto commonest = std::max_element(errors.begin(), errors.end(),
                                           [](const json& a, const json& b) { return a.at("count") < b.at("count"); });
   if (commonest != errors.end())
@@ -69,7 +83,8 @@ bool add_data_loss(const json& checks, Impact& impact) {
     const auto name = check.at("check").get<std::string>();
     const bool allows_loss = name.starts_with("lost_since ");
     const auto is_its_kind = [&](std::string_view kind) { return name.starts_with(kind); };
-    if (!allows_loss && std::ranges::none_of(kDurabilityChecks, is_its_kind)) continue;
+    const bool shows_damage = check.at("judgement") == "fail" && std::ranges::any_of(kIntegrityChecks, is_its_kind);
+    if (!allows_loss && !shows_damage && std::ranges::none_of(kDurabilityChecks, is_its_kind)) continue;
     is_checked = true;
     if (!allows_loss && has_passed(check)) continue;
     const bool is_unknown = check.at("judgement") == "inconclusive";
@@ -102,8 +117,15 @@ Impact impact_of(const json& result) {
     const auto name = fault.at("name").get<std::string>();
     if (std::ranges::find(impact.faults, name) == impact.faults.end()) impact.faults.push_back(name);
   }
-  for (const json& workload : result.at("observed").at("workloads")) impact.clients.push_back(clients_line(workload));
   const json& checks = result.at("verdict").at("results");
+  for (const json& workload : result.at("observed").at("workloads")) {
+    // A conflict is a healthy answer only from a service that makes progress.
+    const auto is_stuck = [&](const json& check) {
+      return never_came_back(check) &&
+             check.at("check") == "service restored " + workload.at("name").get<std::string>();
+    };
+    impact.clients.push_back(clients_line(workload, std::ranges::none_of(checks, is_stuck)));
+  }
   const Harm harm{.downtime = add_downtime(checks, impact), .data_loss = add_data_loss(checks, impact)};
   const json& platform = run.at("platform");
   for (const json& remark : platform.at("remarks")) {

@@ -38,7 +38,7 @@ TEST_F(ImpactOfRun, ClaimsNothingThatNoCheckMeasured) {
   const Impact impact = impact_of(result_);
   EXPECT_THAT(impact.faults, ElementsAre("kill postgres.primary"));
   EXPECT_THAT(impact.clients, ElementsAre("postgres.append: 9 of 100 operations failed, most often with 'refused'",
-                                          "vault.register: all 50 operations succeeded"));
+                                          "vault.register: all 50 operations were served"));
   EXPECT_THAT(impact.downtime, IsEmpty());
   EXPECT_THAT(impact.data_lost, IsEmpty());
   EXPECT_THAT(impact.fixes, IsEmpty());
@@ -75,6 +75,22 @@ TEST_F(ImpactOfRun, DataOfAServiceThatStayedDownIsUnknown) {
   add_check("linearizable vault.register", "pass", "there is an order");
   add_check("service restored vault.register", "fail", "no write was served");
   EXPECT_THAT(impact_of(result_).data_lost, ElementsAre("unknown; the service did not come back"));
+}
+
+TEST_F(ImpactOfRun, ConflictsAreServedUnlessTheServiceIsStuck) {
+  nlohmann::json& vault = result_["observed"]["workloads"][1];
+  vault["fail"] = 9;
+  vault["errors"].push_back({{"error", "conflict"}, {"outcome", "fail"}, {"count", 9}});
+  EXPECT_EQ(impact_of(result_).clients.at(1), "vault.register: all 50 operations were served");
+  add_check("service restored vault.register", "fail", "no cas succeeded");
+  EXPECT_EQ(impact_of(result_).clients.at(1), "vault.register: 9 of 50 operations failed, most often with 'conflict'");
+}
+
+TEST_F(ImpactOfRun, LostMoneyIsDataLossButAKeptTotalProvesNothing) {
+  nlohmann::json& bank = add_check("bank postgres.bank", "pass", "700, not 800");
+  EXPECT_THAT(impact_of(result_).data_lost, IsEmpty());
+  bank["judgement"] = "fail";
+  EXPECT_THAT(impact_of(result_).data_lost, ElementsAre("bank postgres.bank: 700, not 800"));
 }
 
 }  // namespace
