@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/document/timestamp.h"
+
 namespace chamber::matrix {
 namespace {
 
@@ -46,7 +48,9 @@ Result<MatrixResult> merge(const Plan& plan, std::vector<ShardResult> shards) {
                    [](const ShardResult& a, const ShardResult& b) { return a.result.shard < b.result.shard; });
   for (ShardResult& shard : shards) {
     CHAMBER_CHECK(check_shard(plan, shard, seen, of));
-    if (merged.started.empty() || shard.result.started < merged.started) merged.started = shard.result.started;
+    if (merged.started.empty() ||
+        document::parse_timestamp(shard.result.started) < document::parse_timestamp(merged.started))
+      merged.started = shard.result.started;
     merged.wall_s = std::max(merged.wall_s, shard.result.wall_s);
     merged.jobs = std::max(merged.jobs, shard.result.jobs);
     if (seen.size() == 1) merged.host = shard.result.host;

@@ -7,6 +7,8 @@
 
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"
+#include "harness/document/special_file.h"
+#include "harness/document/timestamp.h"
 #include "harness/session/wire_format.h"
 #include "reports/results/page.h"
 #include "reports/run/report.h"
@@ -25,6 +27,7 @@ std::string variable(const char* name) {
 
 Result<std::size_t> add(Store& store, const fs::path& path, const std::string& release) {
   const fs::path file = fs::is_directory(path) ? path / kResultFile : path;
+  CHAMBER_CHECK(document::refuse_special_file(file));
   std::ifstream text(file);
   if (!text) return fail(ErrorKind::kInput, "{} can't be read", file.string());
   const auto result = nlohmann::json::parse(text, nullptr, false);
@@ -63,7 +66,16 @@ Result<Answer> answer_to(const Store& store, const ResultsOptions& options, cons
   return store.trend(filter);
 }
 
-Result<int> results_of(const ResultsOptions& options, const std::string& question) {
+Result<std::string> time_option(std::string_view option, const std::string& text) {
+  if (text.empty()) return text;
+  if (const auto time = document::in_utc(text)) return *time;
+  return fail(ErrorKind::kInput, "{} is '{}'; write a date such as 2026-12-31, or a time such as 2026-12-31T12:00:00Z",
+              option, text);
+}
+
+Result<int> results_of(ResultsOptions options, const std::string& question) {
+  options.filter.since = CHAMBER_TRY(time_option("--since", options.filter.since));
+  options.filter.until = CHAMBER_TRY(time_option("--until", options.filter.until));
   const std::string place = results_place(options.common);
   if (place.empty()) {
     return fail(ErrorKind::kInput,

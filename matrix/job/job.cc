@@ -11,6 +11,7 @@
 #include "harness/base/version.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/quantity.h"
+#include "harness/document/timestamp.h"
 #include "matrix/job/project_files.h"
 #include "matrix/job/shard_link.h"
 #include "matrix/job/shard_pod.h"
@@ -193,7 +194,8 @@ class JobRun {
   Result<void> look_at_pods(json pods) {
     if (!pods.is_array()) pods = json::array();
     std::stable_sort(pods.begin(), pods.end(), [](const json& a, const json& b) {
-      return string_at(a, "/metadata/creationTimestamp") < string_at(b, "/metadata/creationTimestamp");
+      return document::parse_timestamp(string_at(a, "/metadata/creationTimestamp")) <
+             document::parse_timestamp(string_at(b, "/metadata/creationTimestamp"));
     });
     std::map<int, ShardPod> running;
     for (const json& object : pods) {

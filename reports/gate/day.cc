@@ -4,6 +4,8 @@
 
 #include <charconv>
 
+#include "harness/document/timestamp.h"
+
 namespace chamber {
 namespace {
 
@@ -32,8 +34,8 @@ std::optional<Day> day_from(std::string_view text) {
 }
 
 std::optional<Day> day_of(std::string_view moment) {
-  if (moment.size() <= kLength || moment[kLength] != 'T') return std::nullopt;
-  return day_from(moment.substr(0, kLength));
+  const auto time = document::parse_timestamp(moment);
+  return time && moment.size() > kLength ? std::optional(std::chrono::floor<std::chrono::days>(*time)) : std::nullopt;
 }
 
 std::string to_string(Day day) {

@@ -6,6 +6,7 @@
 
 #include "harness/base/fuzzing.h"
 #include "harness/check/verdict.h"
+#include "harness/document/timestamp.h"
 #include "reports/gate/day.h"
 #include "reports/gate/gate.h"
 #include "reports/run/run_record.h"
@@ -19,7 +20,7 @@ using fuzzing::require;
 void check_gate(std::string_view text) {
   accepted(read_gate(text, "fuzz.yaml"));
   if (const auto day = day_from(text)) require(to_string(*day) == text);
-  if (const auto day = day_of(text)) require(text.starts_with(to_string(*day)));
+  if (day_of(text)) require(document::in_utc(text).has_value());
 }
 
 void check_saved_files(std::string_view text) {

@@ -63,13 +63,14 @@ class GateOmissions : public testing::Test {
     Evidence given = evidence({now});
     given.earlier = EarlierRelease{.release = "v1", .figures = {}, .versions = {{"vault", {"1.21.0"}}}};
     for (const CaseResult& test : before.cases) {
-      const std::vector<Measured> figures = figures_of(test.values.back(), test.attempts.back().facts);
+      const std::vector<Measured> figures = figures_of(test.values.back(), test.attempts.back().facts, setup_of(test));
       given.earlier->figures.insert(given.earlier->figures.end(), figures.begin(), figures.end());
     }
     return judged_by("name: g\nabout: a test\nrules: [{rule: no_regression}]\n", given);
   }
-  // test_matrix() has six cases of each scenario. A seventh makes a scenario comparable.
+  // test_matrix() has six cases of each scenario. In one setup, a seventh makes a scenario comparable.
   static void add_seventh_run(MatrixResult& result, std::size_t scenario) {
+    use_one_setup(result);
     CaseResult test = result.cases.at(scenario);
     test.id += ".2";
     result.cases.push_back(std::move(test));
@@ -172,10 +173,10 @@ TEST_F(GateOmissions, NoRegressionCountsTheRunsThatAreMissing) {
   }
   const GateResult verdict = against_baseline(before, now);
   EXPECT_FALSE(verdict.pass);
-  EXPECT_EQ(verdict.rules[0].evidence, "0 of 6 figures worse than in v1; 92 scenarios not compared, 184 runs missing");
-  EXPECT_THAT(
-      verdict.rules[0].offenders,
-      Contains("failover/scenario-1 was not compared: it has 6 runs now and 6 in v1, and needs 7 on each side"));
+  EXPECT_EQ(verdict.rules[0].evidence, "0 of 6 figures worse than in v1; 92 cases not compared, 184 runs missing");
+  EXPECT_THAT(verdict.rules[0].offenders,
+              Contains("failover/scenario-1 (staging.minimal.local.complete) was not compared: it has 6 runs now and 6 "
+                       "in v1, and needs 7 on each side"));
 }
 
 TEST_F(GateOmissions, NoRegressionNamesWhatOnlyOneSideHasAndOtherVersions) {
@@ -186,8 +187,11 @@ TEST_F(GateOmissions, NoRegressionNamesWhatOnlyOneSideHasAndOtherVersions) {
   for (CaseResult& test : two.cases) test.attempts[0].facts.engines = {"vault: vault 1.21.4"};
   const GateResult added = against_baseline(one, two);
   EXPECT_TRUE(added.pass);
-  EXPECT_THAT(added.notes, ElementsAre(HasSubstr("only in this release, in these scenarios: failover/scenario-1."),
-                                       "The baseline v1 ran on other versions: vault 1.21.0 → 1.21.4."));
+  EXPECT_THAT(
+      added.notes,
+      ElementsAre(
+          HasSubstr("only in this release, in these scenarios: failover/scenario-1 (staging.minimal.local.complete)."),
+          "The baseline v1 ran on other versions: vault 1.21.0 → 1.21.4."));
   EXPECT_THAT(against_baseline(two, one).notes, ElementsAre(HasSubstr("6 figures measured only in v1")));
 
   MatrixResult not_run = two;

@@ -13,7 +13,8 @@ namespace {
 
 struct Candidate {
   std::vector<Measured> figures;
-  std::map<std::string, std::size_t> runs;  // by scenario; 0 when none of its cases ran
+  std::map<std::pair<std::string, std::string>, std::size_t>
+      runs;  // by scenario and setup; 0 when none of its cases ran
   VersionSets versions;
 };
 
@@ -22,12 +23,13 @@ Candidate candidate_of(const Cases& cases) {
   for (const matrix::CaseResult* const test : cases) {
     // The scenario is the last axis.
     const std::string& scenario = test->values.empty() ? test->id : test->values.back();
-    std::size_t& runs = candidate.runs[scenario];
+    const std::string setup = setup_of(*test);
+    std::size_t& runs = candidate.runs[{scenario, setup}];
     for (const matrix::Attempt* const attempt : measured_attempts(*test)) {
       const matrix::Facts& facts = attempt->facts;
       if (facts.command.empty() || facts.is_broken_on_purpose()) continue;
       ++runs;
-      const std::vector<Measured> figures = figures_of(scenario, facts);
+      const std::vector<Measured> figures = figures_of(scenario, facts, setup);
       candidate.figures.insert(candidate.figures.end(), figures.begin(), figures.end());
       for (const std::string& engine : facts.engines) {
         if (const auto split = component_and_version(engine)) candidate.versions[split->first].insert(split->second);
@@ -41,19 +43,20 @@ Candidate candidate_of(const Cases& cases) {
 std::vector<Difference> compare_with(const EarlierRelease& baseline, const Candidate& candidate) {
   std::vector<Difference> all = differences(baseline.figures, candidate.figures);
   for (Difference& one : all) {
-    const auto runs = candidate.runs.find(one.scenario);
+    auto runs = candidate.runs.find({one.scenario, one.setup});
+    if (runs == candidate.runs.end()) runs = candidate.runs.find({one.scenario, ""});  // --only left it out
     const bool did_not_run = runs != candidate.runs.end() && runs->second == 0;
     if (one.change == Change::kOnlyBefore && did_not_run) one.change = Change::kTooFewRuns;
   }
   return all;
 }
 
-// One offender for each scenario, with the figure that lacks the most runs.
+// One offender for each scenario and setup, with the figure that lacks the most runs.
 std::vector<Offender> short_of_runs(const std::vector<Difference>& all, const std::string& baseline) {
   std::map<std::string, const Difference*> shortest;
   for (const Difference& one : all) {
     if (one.change != Change::kTooFewRuns) continue;
-    const Difference*& known = shortest[one.scenario];
+    const Difference*& known = shortest[one.subject()];
     if (known == nullptr || one.missing > known->missing) known = &one;
   }
   std::vector<Offender> offenders;
@@ -72,7 +75,7 @@ void note_one_sided(const std::vector<Difference>& all, Change side, const std::
   for (const Difference& one : all) {
     if (one.change != side) continue;
     ++figures;
-    scenarios.insert(one.scenario);
+    scenarios.insert(one.subject());
   }
   if (figures == 0) return;
   finding.evidence += fmt::format("; {} measured only in {}", plural(figures, "figure"), where);
@@ -101,8 +104,8 @@ Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& a
   finding.evidence =
       fmt::format("{} of {} worse than in {}", finding.offenders.size(), plural(compared, "figure"), baseline.release);
   if (const std::vector<Offender> lacking = short_of_runs(all, baseline.release); !lacking.empty()) {
-    finding.evidence += fmt::format("; {} not compared, {} missing", plural(lacking.size(), "scenario"),
-                                    plural(missing_runs(all), "run"));
+    finding.evidence +=
+        fmt::format("; {} not compared, {} missing", plural(lacking.size(), "case"), plural(missing_runs(all), "run"));
     finding.offenders.insert(finding.offenders.end(), lacking.begin(), lacking.end());
   }
   note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);

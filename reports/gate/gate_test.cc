@@ -299,7 +299,7 @@ TEST(ReleaseGate, NothingMayBeSlowerThanInTheLastGoodRelease) {
   evidence.earlier->release = "v1";
   for (int run = 0; run < 9; ++run) {
     for (const matrix::CaseResult& test : evidence.cases) {
-      const auto figures = figures_of(test.values.back(), test.attempts.back().facts);
+      const auto figures = figures_of(test.values.back(), test.attempts.back().facts, setup_of(test));
       evidence.earlier->figures.insert(evidence.earlier->figures.end(), figures.begin(), figures.end());
     }
   }

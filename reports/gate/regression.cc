@@ -4,10 +4,12 @@
 #include <array>
 #include <cmath>
 #include <map>
-#include <tuple>
+#include <set>
 
+#include "matrix/matrix.h"
 #include "reports/format/figures.h"
 #include "reports/gate/statistics.h"
+#include "reports/gate/versions.h"
 
 namespace chamber {
 namespace {
@@ -48,9 +50,90 @@ Change change_of(const Values& values, const Difference& difference) {
   return up == more_is_better(difference.unit) ? Change::kBetter : Change::kWorse;
 }
 
+struct Sides {
+  std::vector<const Measured*> before;
+  std::vector<const Measured*> after;
+};
+
+// Of the components that have several versions within one side: " vault=1.21.0" for each line of versions.
+std::map<std::string, std::string> varied_versions(const Sides& sides) {
+  std::map<std::string, std::string> labels;
+  std::set<std::string> varied;
+  for (const auto* const side : {&sides.before, &sides.after}) {
+    std::set<std::string> lines;
+    for (const Measured* const one : *side) lines.insert(one->versions);
+    std::map<std::string, std::string> first;
+    for (const std::string& line : lines) {
+      labels.try_emplace(line);
+      for (const auto& [component, version] : versions_in(line)) {
+        if (first.try_emplace(component, version).first->second != version) varied.insert(component);
+      }
+    }
+  }
+  for (auto& [line, label] : labels) {
+    for (const auto& [component, version] : versions_in(line)) {
+      if (varied.contains(component)) label += fmt::format(" {}={}", component, version);
+    }
+  }
+  return labels;
+}
+
+std::map<std::string, Values> by_versions(const Sides& sides) {
+  const std::map<std::string, std::string> labels = varied_versions(sides);
+  std::map<std::string, Values> groups;
+  for (const Measured* const one : sides.after) groups[labels.at(one->versions)].after.push_back(one->value);
+  if (groups.empty()) groups.try_emplace("");
+  for (auto& [label, values] : groups) {
+    std::vector<double> others;
+    for (const Measured* const one : sides.before)
+      (labels.at(one->versions) == label ? values.before : others).push_back(one->value);
+    if (values.before.empty()) values.before = std::move(others);
+  }
+  return groups;
+}
+
+Difference difference_of(const Measured& figure, const std::string& versions, const Values& values) {
+  Difference difference{.scenario = figure.scenario,
+                        .name = figure.name,
+                        .unit = figure.unit,
+                        .runs_before = values.before.size(),
+                        .runs_after = values.after.size(),
+                        .before = median(values.before),
+                        .after = median(values.after),
+                        .setup = figure.setup + versions};
+  for (const std::size_t runs : {values.before.size(), values.after.size()}) {
+    difference.missing += runs_per_side() - std::min(runs_per_side(), runs);
+  }
+  if (values.before.empty() || values.after.empty()) {
+    difference.change = values.before.empty() ? Change::kOnlyAfter : Change::kOnlyBefore;
+  } else {
+    difference.change = difference.missing > 0 ? Change::kTooFewRuns : change_of(values, difference);
+  }
+  return difference;
+}
+
 }  // namespace
 
-std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts) {
+std::string setup_of(const std::string& environment, const std::string& configuration, const std::string& substrate,
+                     const std::string& phase) {
+  std::string setup;
+  for (const std::string* const part : {&environment, &configuration, &substrate, &phase}) {
+    if (!part->empty()) setup += (setup.empty() ? "" : ".") + *part;
+  }
+  return setup;
+}
+
+// The axes are environment, configuration, substrate, any versions, phase, perhaps system, and scenario.
+std::string setup_of(const matrix::CaseResult& test) {
+  constexpr std::size_t kFewestAxes = 5;
+  const std::vector<std::string>& values = test.values;
+  if (values.size() < kFewestAxes) return "";
+  std::size_t phase = values.size() - 2;
+  if (values[phase] == matrix::kHealthy || values[phase] == matrix::kBroken) --phase;
+  return setup_of(values[0], values[1], values[2], values[phase]);
+}
+
+std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts, const std::string& setup) {
   std::vector<Measured> all{{scenario, "bring-up", "s", facts.bring_up_s}};
   for (const matrix::BudgetSeen& budget : facts.budgets) {
     if (budget.unit == "operations") continue;  // how much was tried says nothing of how well it went
@@ -61,6 +144,11 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
     if (service.operations == 0) continue;
     const double share = static_cast<double>(service.served) / static_cast<double>(service.operations);
     all.push_back({scenario, "served " + service.workload, "%", 100 * share});
+  }
+  const std::string versions = versions_line(facts.engines);
+  for (Measured& figure : all) {
+    figure.setup = setup;
+    figure.versions = versions;
   }
   return all;
 }
@@ -83,42 +171,33 @@ std::size_t runs_per_side() {
 std::size_t missing_runs(const std::vector<Difference>& all) {
   std::map<std::string, std::size_t> by_scenario;
   for (const Difference& one : all) {
-    if (one.change == Change::kTooFewRuns) by_scenario[one.scenario] = std::max(by_scenario[one.scenario], one.missing);
+    if (one.change == Change::kTooFewRuns)
+      by_scenario[one.subject()] = std::max(by_scenario[one.subject()], one.missing);
   }
   std::size_t sum = 0;
   for (const auto& [scenario, missing] : by_scenario) sum += missing;
   return sum;
 }
 
+std::string Difference::subject() const {
+  return setup.empty() ? scenario : fmt::format("{} ({})", scenario, setup);
+}
+
 std::string Difference::text() const {
   const auto shown = [&](double value) {
     return unit == "ms" && value >= kSecond ? seconds_text(value / kSecond) : quantity_text(value, unit);
   };
-  return fmt::format("{}: {} {}, before {}", scenario, name, shown(after), shown(before));
+  return fmt::format("{}: {} {}, before {}", subject(), name, shown(after), shown(before));
 }
 
 std::vector<Difference> differences(const std::vector<Measured>& before, const std::vector<Measured>& after) {
-  std::map<std::tuple<std::string, std::string, std::string>, Values> figures;
-  for (const Measured& one : before) figures[{one.scenario, one.name, one.unit}].before.push_back(one.value);
-  for (const Measured& one : after) figures[{one.scenario, one.name, one.unit}].after.push_back(one.value);
+  std::map<std::array<std::string_view, 4>, Sides> figures;
+  for (const Measured& one : before) figures[{one.scenario, one.setup, one.name, one.unit}].before.push_back(&one);
+  for (const Measured& one : after) figures[{one.scenario, one.setup, one.name, one.unit}].after.push_back(&one);
   std::vector<Difference> all;
-  for (const auto& [key, values] : figures) {
-    Difference difference{.scenario = std::get<0>(key),
-                          .name = std::get<1>(key),
-                          .unit = std::get<2>(key),
-                          .runs_before = values.before.size(),
-                          .runs_after = values.after.size(),
-                          .before = median(values.before),
-                          .after = median(values.after)};
-    for (const std::size_t runs : {values.before.size(), values.after.size()}) {
-      difference.missing += runs_per_side() - std::min(runs_per_side(), runs);
-    }
-    if (values.before.empty() || values.after.empty()) {
-      difference.change = values.before.empty() ? Change::kOnlyAfter : Change::kOnlyBefore;
-    } else {
-      difference.change = difference.missing > 0 ? Change::kTooFewRuns : change_of(values, difference);
-    }
-    all.push_back(std::move(difference));
+  for (const auto& [key, sides] : figures) {
+    const Measured& figure = *(sides.after.empty() ? sides.before : sides.after).front();
+    for (const auto& [versions, values] : by_versions(sides)) all.push_back(difference_of(figure, versions, values));
   }
   return all;
 }

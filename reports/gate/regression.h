@@ -1,4 +1,4 @@
-// Whether figures of runs got worse: outages, latencies, bring-ups, by scenario.
+// Whether figures of runs got worse: outages, latencies, bring-ups, by scenario and setup.
 //
 // A figure is worse when the rank-sum test (statistics.h) gives less than one chance in a thousand that it is not, and
 // its median is a tenth worse at least: what can be told but nobody would notice is no regression. With fewer runs than
@@ -19,10 +19,19 @@ struct Measured {
   std::string name;  // "outage vault.register", "bring-up"
   std::string unit;  // "s", "ms", "%", "/s"
   double value = 0;
+  std::string setup = {};     // see setup_of()
+  std::string versions = {};  // see versions_line()
 };
 
+// Where a scenario ran: "production.minimal.local.complete". Only runs with the same setup are compared.
+[[nodiscard]] std::string setup_of(const std::string& environment, const std::string& configuration,
+                                   const std::string& substrate, const std::string& phase);
+// Empty for a case that records only its scenario.
+[[nodiscard]] std::string setup_of(const matrix::CaseResult& test);
+
 // Every figure of one attempt that somebody waits for: budgets, the services' p99 and share served, the bring-up.
-[[nodiscard]] std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts);
+[[nodiscard]] std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts,
+                                               const std::string& setup = "");
 
 inline constexpr double kChance = 0.001;
 inline constexpr double kNoticed = 0.1;  // of the earlier median
@@ -40,7 +49,10 @@ struct Difference {
   double after = 0;
   Change change = Change::kSame;
   std::size_t missing = 0;  // runs, of both sides together
+  std::string setup = {};   // followed by the versions, if a side ran several
 
+  // "vault-leader-killed (production.minimal.local.complete)"
+  [[nodiscard]] std::string subject() const;
   // False when there were too few runs, or when only one side has the figure.
   [[nodiscard]] bool was_compared() const;
   // "vault-leader-killed: outage vault.register 2.1 s, before 1.4 s".
@@ -54,7 +66,8 @@ struct Difference {
 // its scenario.
 [[nodiscard]] std::size_t missing_runs(const std::vector<Difference>& all);
 
-// One entry for each figure that either side has, by scenario and name.
+// One entry for each figure that either side has, by scenario, setup and name. Where a side ran several versions, each
+// later one is compared with its own earlier runs, or with all if it is new.
 [[nodiscard]] std::vector<Difference> differences(const std::vector<Measured>& before,
                                                   const std::vector<Measured>& after);
 

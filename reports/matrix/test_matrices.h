@@ -43,6 +43,14 @@ inline matrix::Attempt test_attempt(matrix::Status status, int number, const std
   return attempt;
 }
 
+// Turns the cases of each scenario into repetitions of one.
+inline void use_one_setup(matrix::MatrixResult& result) {
+  for (matrix::CaseResult& test : result.cases) {
+    test.values[0] = "staging";
+    test.values[1] = "minimal";
+  }
+}
+
 // Environments × configurations × scenarios, all passed.
 inline matrix::MatrixResult test_matrix(int scenarios = 4) {
   using matrix::Status;

@@ -1,6 +1,7 @@
 // The verdicts of gates on releases, and the choice of the baseline for the rule no_regression.
 #include <algorithm>
 
+#include "harness/document/timestamp.h"
 #include "reports/gate/gate.h"
 #include "reports/results/where.h"
 
@@ -10,7 +11,8 @@ namespace {
 std::string latest_start(const std::vector<matrix::CaseResult>& cases) {
   std::string latest;
   for (const matrix::CaseResult& test : cases) {
-    for (const matrix::Attempt& attempt : test.attempts) latest = std::max(latest, attempt.started);
+    for (const matrix::Attempt& attempt : test.attempts)
+      latest = std::max(latest, document::in_utc(attempt.started).value_or(""));
   }
   return latest;
 }

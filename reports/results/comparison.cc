@@ -19,10 +19,12 @@ struct RunEnd {
   std::string why;
 };
 
+using ScenarioAndSetup = std::pair<std::string, std::string>;
+
 // The runs of one side of a comparison.
 struct RunSet {
   std::vector<Measured> figures;
-  std::map<std::string, std::vector<RunEnd>> ends;  // by scenario, the oldest first
+  std::map<ScenarioAndSetup, std::vector<RunEnd>> ends;  // the oldest first
   VersionSets versions;
 };
 
@@ -37,14 +39,15 @@ Result<RunSet> load_side(Database& database, Filter filter, const std::string& s
   const Where where(filter);
   RunSet runs;
   const auto rows = CHAMBER_TRY(database.run(
-      "SELECT r.scenario, r.status, r.why, r.versions FROM chamber_runs AS r" + where.text() + " ORDER BY r.started",
+      fmt::format("SELECT r.scenario, r.status, r.why, r.versions{} FROM chamber_runs AS r{} ORDER BY r.started",
+                  kSetupColumns, where.text()),
       where.values()));
   if (rows.empty()) {
     return fail(ErrorKind::kInput, "no run of '{}' is stored; use a release, or a version such as vault=1.21.0", side);
   }
   std::set<std::string> seen;
   for (const Row& row : rows) {
-    runs.ends[*row[0]].push_back({*row[1], *row[2]});
+    runs.ends[{*row[0], setup_in(row)}].push_back({*row[1], *row[2]});
     if (seen.insert(*row[3]).second) add_versions(runs.versions, *row[3]);
   }
   runs.figures = CHAMBER_TRY(figures_where(database, where));
@@ -86,7 +89,7 @@ std::string failures_text(const std::vector<RunEnd>& ends, const std::string& st
 
 // One entry for each scenario and each status other than "passed" that either side has: "failed runs".
 std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after) {
-  std::set<std::pair<std::string, std::string>> kinds;
+  std::set<std::pair<ScenarioAndSetup, std::string>> kinds;
   for (const RunSet* const side : {&before, &after}) {
     for (const auto& [scenario, ends] : side->ends) {
       for (const RunEnd& end : ends) {
@@ -94,7 +97,7 @@ std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after
       }
     }
   }
-  const auto ends_of = [](const RunSet& side, const std::string& scenario) {
+  const auto ends_of = [](const RunSet& side, const ScenarioAndSetup& scenario) {
     const auto found = side.ends.find(scenario);
     return found == side.ends.end() ? std::vector<RunEnd>() : found->second;
   };
@@ -103,14 +106,15 @@ std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after
     const std::vector<RunEnd> ends = ends_of(after, scenario);
     const std::vector<double> earlier = hits_of(ends_of(before, scenario), status);
     const std::vector<double> later = hits_of(ends, status);
-    all.push_back({{.scenario = scenario,
+    all.push_back({{.scenario = scenario.first,
                     .name = status + " runs",
                     .unit = "%",
                     .runs_before = earlier.size(),
                     .runs_after = later.size(),
                     .before = mean_of(earlier),
                     .after = mean_of(later),
-                    .change = change_in_failures(earlier, later)},
+                    .change = change_in_failures(earlier, later),
+                    .setup = scenario.second},
                    failures_text(ends, status)});
   }
   return all;
@@ -162,9 +166,10 @@ std::vector<Period> periods_of(const std::vector<Row>& rows) {
     if (is_new) periods.push_back({row[kStarted]->substr(0, 10), *row[kRelease]});
     RunSet& runs = periods[place->second].runs;
     if (is_new) add_versions(runs.versions, *row[kVersions]);
-    if (*row[kRun] != last_run) runs.ends[*row[kScenario]].push_back({*row[kStatus], *row[kWhy]});
+    const std::string setup = setup_in(row);
+    if (*row[kRun] != last_run) runs.ends[{*row[kScenario], setup}].push_back({*row[kStatus], *row[kWhy]});
     last_run = *row[kRun];
-    runs.figures.push_back({*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue])});
+    runs.figures.push_back({*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue]), setup});
   }
   return periods;
 }
@@ -177,9 +182,10 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
   std::vector<Compared> all = compare_runs(earlier, later);
   std::stable_partition(all.begin(), all.end(),
                         [](const Compared& one) { return one.difference.change == Change::kWorse; });
-  Answer answer{{"scenario", "figure", "unit", "before", "after", "change", "runs before", "runs after", "why"}, {}};
+  Answer answer{
+      {"scenario", "setup", "figure", "unit", "before", "after", "change", "runs before", "runs after", "why"}, {}};
   for (const auto& [one, why] : all) {
-    answer.rows.push_back({one.scenario, one.name, one.unit, value_of_side(one.before, one.runs_before),
+    answer.rows.push_back({one.scenario, one.setup, one.name, one.unit, value_of_side(one.before, one.runs_before),
                            value_of_side(one.after, one.runs_after), to_string(one.change), one.runs_before,
                            one.runs_after, why});
   }
@@ -194,12 +200,12 @@ Result<Answer> Store::trend(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(
       "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value" +
-          where.from_figures() + " ORDER BY r.started, r.id",
+          (kSetupColumns + where.from_figures()) + " ORDER BY r.started, r.id",
       where.values()));
   if (rows.empty())
     return fail(ErrorKind::kInput, "no run of '{}' is stored; see `chamber results list`", filter.scenario);
   const std::vector<Period> periods = periods_of(rows);
-  Answer answer{{"since", "release", "changed", "figure", "unit", "median", "runs", "change"}, {}};
+  Answer answer{{"since", "release", "changed", "setup", "figure", "unit", "median", "runs", "change"}, {}};
   for (std::size_t i = 0; i < periods.size(); ++i) {
     const Period& period = periods[i];
     // The first period has no predecessor. Compared with itself it gives its own medians and runs.
@@ -207,7 +213,7 @@ Result<Answer> Store::trend(const Filter& filter) const {
     for (const Compared& compared : compare_runs(previous, period.runs)) {
       const Difference& one = compared.difference;
       answer.rows.push_back({period.since, period.release, version_changes(previous.versions, period.runs.versions),
-                             one.name, one.unit, value_of_side(one.after, one.runs_after), one.runs_after,
+                             one.setup, one.name, one.unit, value_of_side(one.after, one.runs_after), one.runs_after,
                              i == 0 ? "" : to_string(one.change)});
     }
   }

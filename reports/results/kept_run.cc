@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "harness/document/timestamp.h"
 #include "matrix/digest.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/versions.h"
@@ -20,15 +21,6 @@ std::string digest_of(std::initializer_list<std::string> parts) {
   return digest.text();
 }
 
-// "vault: vault 1.21.0" is "vault=1.21.0".
-std::string versions_of(const std::vector<std::string>& engines) {
-  std::string text = ";";
-  for (const std::string& engine : engines) {
-    if (const auto split = component_and_version(engine)) text += fmt::format(" {}={};", split->first, split->second);
-  }
-  return text;
-}
-
 KeptRun run_of(const Attempt& attempt, const std::string& scenario, const std::string& folder,
                const std::string& release) {
   KeptRun run{.id = run_id(attempt.facts), .case_id = "", .attempt = attempt.number, .scenario = scenario};
@@ -37,7 +29,7 @@ KeptRun run_of(const Attempt& attempt, const std::string& scenario, const std::s
   run.status = to_string(attempt.status);
   run.why = attempt.why;
   run.release = release;
-  run.versions = versions_of(attempt.facts.engines);
+  run.versions = versions_line(attempt.facts.engines);
   run.bring_up_s = attempt.facts.bring_up_s;
   run.load_s = attempt.facts.load_s;
   run.command = attempt.facts.command;
@@ -80,20 +72,22 @@ std::vector<KeptRun> runs_of_matrix(const matrix::MatrixResult& result, const st
   return runs;
 }
 
+Result<std::vector<KeptRun>> with_times_in_utc(std::vector<KeptRun> runs, const std::string& file) {
+  for (KeptRun& run : runs) {
+    if (run.started.empty()) continue;
+    const std::optional<std::string> started = document::in_utc(run.started);
+    if (!started)
+      return fail(ErrorKind::kInput, "{}: `started` is '{}'; expected a time such as 2026-12-31T12:00:00Z", file,
+                  run.started);
+    run.started = *started;
+  }
+  return runs;
+}
+
 }  // namespace
 
 std::string run_id(const matrix::Facts& facts) {
   return digest_of({facts.identity()});
-}
-
-std::map<std::string, std::string> versions_in(const std::string& text) {
-  std::map<std::string, std::string> found;
-  for (std::size_t at = text.find("; "); at != std::string::npos; at = text.find("; ", at + 1)) {
-    const std::size_t equals = text.find('=', at);
-    const std::size_t end = text.find(';', at + 1);
-    if (equals < end) found[text.substr(at + 2, equals - at - 2)] = text.substr(equals + 1, end - equals - 1);
-  }
-  return found;
 }
 
 Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file, const std::string& release) {
@@ -106,9 +100,10 @@ Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file
     const std::string name = run.at("scenario").value("name", "");
     KeptRun kept = run_of(attempt, family.empty() ? name : family + "/" + name, folder, release);
     kept.substrate = run.value("substrate", "");
-    return std::vector<KeptRun>{std::move(kept)};
+    return with_times_in_utc({std::move(kept)}, file);
   }
-  return runs_of_matrix(CHAMBER_TRY(matrix::matrix_result_from_json(result, file)), folder, release);
+  return with_times_in_utc(runs_of_matrix(CHAMBER_TRY(matrix::matrix_result_from_json(result, file)), folder, release),
+                           file);
 }
 
 }  // namespace chamber::results

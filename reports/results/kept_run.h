@@ -1,12 +1,12 @@
 // What is kept of a run for good: enough to ask whether it got better or worse, without its folder.
 #pragma once
 
-#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
 #include "reports/gate/regression.h"
+#include "reports/gate/versions.h"
 
 namespace chamber::results {
 
@@ -34,9 +34,6 @@ struct KeptRun {
 
 // The id under which a run that came to a verdict is stored.
 [[nodiscard]] std::string run_id(const matrix::Facts& facts);
-
-// "; vault=1.21.0; dcs=3.4.23;" by component.
-[[nodiscard]] std::map<std::string, std::string> versions_in(const std::string& text);
 
 // Of a run's or a matrix's result.json, whichever it is, this version's or an older one's; none of
 // those that were broken on purpose. kInput with the reason.

@@ -23,7 +23,7 @@ struct Filter {
   std::string substrate = {};
   std::string release = {};
   std::string version = {};  // "vault=1.21.0"
-  std::string since = {};    // a day, or a moment in RFC 3339
+  std::string since = {};    // as document::in_utc() writes it
   std::string until = {};
 };
 

@@ -106,6 +106,7 @@ TEST_F(ResultStore, AReleaseFromVersion2BecomesABaselineOnceItPassesTheGate) {
 TEST_F(ResultStore, CompareShowsLostAvailabilityAndFailures) {
   Store kept = store();
   matrix::MatrixResult result = test_matrix(1);
+  use_one_setup(result);
   result.cases.push_back(result.cases[0]);
   result.cases.back().id += ".2";
   for (const bool is_bad : {false, true}) {
@@ -229,6 +230,30 @@ TEST(ResultPlace, APasswordIsNotShown) {
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
   EXPECT_EQ(refused.error().message().find("secret"), std::string::npos);
+}
+
+TEST_F(ResultStore, OneSlowerSetupOrVersionOfThreeIsWorse) {
+  for (const auto axis : {&KeptRun::environment, &KeptRun::configuration, &KeptRun::substrate, &KeptRun::versions}) {
+    fs::remove_all(folder_);
+    std::vector<KeptRun> runs;
+    for (int i = 0; i < 42; ++i) {
+      const bool is_later = i >= 21;
+      runs.push_back(run(std::to_string(i), is_later ? "v2" : "v1", is_later && i % 3 == 2 ? 5.8 : 2));
+      runs.back().*axis = fmt::format("; vault={};", i % 3);
+    }
+    ASSERT_TRUE(store().add(runs));
+    const Answer answer = store().compare("v1", "v2", {}).value();
+    EXPECT_EQ(answer.remark, "1 of 3 figures worse");
+    EXPECT_THAT(json_of(answer).at(0).at("setup").get<std::string>(), HasSubstr("vault=2"));
+  }
+}
+
+TEST_F(ResultStore, TimesAreStoredInUtc) {
+  matrix::MatrixResult result = test_matrix(1);
+  result.cases[0].attempts[0].started = "2026-11-22T01:00:00+02:00";
+  EXPECT_EQ(runs_of(to_json(result), "result.json", "").value().at(0).started, "2026-11-21T23:00:00.000Z");
+  result.cases[0].attempts[0].started = "22.11.2026";
+  EXPECT_FALSE(runs_of(to_json(result), "result.json", ""));
 }
 
 }  // namespace

@@ -45,11 +45,18 @@ double rounded(double value) {
 }
 
 Result<std::vector<Measured>> figures_where(Database& database, const Where& where) {
-  const auto rows =
-      CHAMBER_TRY(database.run("SELECT r.scenario, f.name, f.unit, f.value" + where.from_figures(), where.values()));
+  const auto rows = CHAMBER_TRY(
+      database.run("SELECT r.scenario, f.name, f.unit, f.value, r.versions" + (kSetupColumns + where.from_figures()),
+                   where.values()));
   std::vector<Measured> figures;
-  for (const Row& row : rows) figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3])});
+  for (const Row& row : rows)
+    figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3]), setup_in(row), *row[4]});
   return figures;
+}
+
+std::string setup_in(const Row& row) {
+  const std::size_t first = row.size() - 4;
+  return setup_of(*row[first], *row[first + 1], *row[first + 2], *row[first + 3]);
 }
 
 void add_versions(VersionSets& versions, const std::string& column) {

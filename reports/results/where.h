@@ -33,4 +33,8 @@ class Where {
 void add_versions(VersionSets& versions, const std::string& column);
 [[nodiscard]] Result<VersionSets> versions_where(Database& database, const Where& where);
 
+// The last columns of a query, and the setup_of() that they make.
+inline constexpr const char* kSetupColumns = ", r.environment, r.configuration, r.substrate, r.phase";
+[[nodiscard]] std::string setup_in(const Row& row);
+
 }  // namespace chamber::results

@@ -8,6 +8,7 @@
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
+#include "harness/document/special_file.h"
 #include "harness/session/wire_format.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/gate.h"
@@ -23,6 +24,7 @@ using nlohmann::json;
 constexpr const char* kRunFormat = "chamber-result/1";
 
 Result<json> read_json(const fs::path& path) {
+  CHAMBER_CHECK(document::refuse_special_file(path));
   std::ifstream file(path);
   if (!file) return fail(ErrorKind::kInput, "{} can't be read", path.string());
   json value = json::parse(file, nullptr, false);
@@ -35,7 +37,8 @@ Result<GivenResult> single_run(const json& value, const std::string& name) {
   matrix::Attempt attempt = CHAMBER_TRY(matrix::attempt_from_result(value, name));
   const json& scenario = value.at("run").at("scenario");
   matrix::CaseResult test{.id = value.at("run").value("run", "run"),
-                          .values = {scenario.value("family", "") + "/" + scenario.value("name", "")}};
+                          .values = {"", "", value.at("run").value("substrate", ""), "complete",
+                                     scenario.value("family", "") + "/" + scenario.value("name", "")}};
   test.attempts.push_back(std::move(attempt));
   test.status = matrix::status_of(test.attempts);
   matrix::MatrixResult result{.matrix = test.id, .about = "", .digest = ""};

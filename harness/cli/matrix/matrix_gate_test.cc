@@ -33,16 +33,18 @@ class GateBaseline : public testing::Test {
     fs::remove_all(root_);
   }
 
-  // Stores twelve runs of one scenario under the tag. Each call is a day later than the one before.
-  void run_release(const std::string& tag, double outage_s) {
+  // Stores seven runs of one scenario in each of six setups under the tag. Each call is a day later than the one
+  // before.
+  void run_release(const std::string& tag, double outage_s, double more_in_production_s = 0) {
     ::setenv("CI_COMMIT_TAG", tag.c_str(), 1);
     ++day_;
-    matrix::MatrixResult result = test_matrix(2);
+    matrix::MatrixResult result = test_matrix(7);
     for (matrix::CaseResult& test : result.cases) {
       test.values.back() = "failover/vault-step-down";
       test.attempts[0].started = fmt::format("2026-11-{:02}T12:00:00.000Z", day_);
       test.attempts[0].facts.seed += day_;
-      test.attempts[0].facts.budgets[0].observed = outage_s;
+      test.attempts[0].facts.budgets[0].observed =
+          outage_s + (test.values[0] == "production" ? more_in_production_s : 0);
     }
     std::ofstream(root_ / tag) << to_json(result).dump();
     keep_results(common(), root_ / tag);
@@ -105,6 +107,13 @@ TEST_F(GateBaseline, IsTheLatestEarlierReleaseThatPassed) {
   EXPECT_THAT(gate("v3"), AllOf(HasSubstr("than in v2"), HasSubstr("exit 0")));
   ::setenv("CI_COMMIT_TAG", "v2", 1);
   EXPECT_THAT(gate("v2"), HasSubstr("than in v1")) << "v3 passed too, but it came later";
+}
+
+TEST_F(GateBaseline, OneSlowerEnvironmentIsARegression) {
+  pass_first_release();
+  run_release("v2", 2.0, 3.8);
+  EXPECT_THAT(gate("v2"), AllOf(HasSubstr("(production.minimal.local.complete): outage vault.register 5.8 s"),
+                                HasSubstr("exit 1")));
 }
 
 }  // namespace
