@@ -11,6 +11,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/new_command.h"
 #include "harness/document/parse.h"
+#include "harness/document/yaml_name.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/render_tools.h"
 #include "scenarios/language/project.h"
@@ -31,7 +32,8 @@ std::string shown(const fs::path& file) {
 }
 
 // What is there already stays as it is, whatever it is.
-Result<void> write_new(const fs::path& file, const std::string& text) {
+Result<void> write_new(const fs::path& name, const std::string& text) {
+  const fs::path file = document::with_any_yaml_ending(name);
   std::error_code error;
   fs::create_directories(file.parent_path(), error);
   if (error) return fail(ErrorKind::kInput, "making {}: {}", file.parent_path().string(), error.message());
@@ -85,7 +87,7 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   for (const std::string& line : survey->taken) say("taken     " + line + "\n");
   for (const std::string& line : survey->left_out) say("left out  " + line + "\n");
   for (const std::string& line : survey->warnings) say("warning   " + line + "\n");
-  const fs::path file = folder / "platform.yaml";
+  const fs::path file = document::with_any_yaml_ending(folder / "platform.yaml");
   const std::string text = kubernetes::platform_text(*survey, folder, options.charts);
   const auto body_of = [](const fs::path& path) {
     const std::string whole = document::read_text(path).value_or("");

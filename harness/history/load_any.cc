@@ -1,6 +1,7 @@
 #include "harness/history/load_any.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -28,11 +29,16 @@ namespace {
 constexpr std::string_view kSpace = " \t\r\n,";
 
 Result<std::string> read_bytes(const std::filesystem::path& path, std::size_t most) {
-  const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   struct stat status {};
   if (!file.valid() || fstat(file.get(), &status) != 0) {
     return fail(ErrorKind::kInput, "opening {}: {}", path.string(), errno_text(errno));
   }
+  // A history may come through a pipe. One that has no writer after this wait reads as empty.
+  constexpr int kWriterOpensMs = 3000;
+  pollfd readable{file.get(), POLLIN, 0};
+  const bool is_silent = poll(&readable, 1, kWriterOpensMs) == 0;
+  if (fcntl(file.get(), F_SETFL, 0) != 0) return fail_errno(errno, "reading {}", path.string());
   const auto refusal = [&] {
     return history_too_large(fmt::format("{}: it is larger than the limit of {} MiB", path.string(), most >> 20U));
   };
@@ -47,6 +53,8 @@ Result<std::string> read_bytes(const std::filesystem::path& path, std::size_t mo
     if (size == bytes.size()) bytes.resize(size + kStep);
     const ssize_t got = read(file.get(), bytes.data() + size, bytes.size() - size);
     if (got < 0 && errno == EINTR) continue;
+    if (got == 0 && size == 0 && is_silent)
+      return fail(ErrorKind::kInput, "{}: not a regular file, and nothing writes to it", path.string());
     if (got < 0) return fail(ErrorKind::kInput, "reading {}: {}", path.string(), errno_text(errno));
     if (got == 0) break;
     size += static_cast<std::size_t>(got);

@@ -49,7 +49,7 @@ class MemoryInput : public Input {
 class FileInput : public Input {
  public:
   static Result<FileInput> open_file(const std::filesystem::path& path) {
-    Fd fd(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    Fd fd(open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));  // a FIFO must not block
     if (!fd.valid()) return fail(ErrorKind::kInput, "opening {}: {}", path.string(), errno_text(errno));
     struct stat status {};
     if (fstat(fd.get(), &status) != 0) return fail_errno(errno, "reading {}", path.string());

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/document/special_file.h"
+
 namespace chamber::matrix {
 
 Result<std::vector<std::string>> project_files(const std::filesystem::path& project, const std::filesystem::path& out) {
@@ -24,6 +26,7 @@ Result<std::vector<std::string>> project_files(const std::filesystem::path& proj
         return fail(ErrorKind::kInput, "{} has more than {} files; move large directories into the image",
                     project.string(), kMostProjectEntries);
       }
+      CHAMBER_CHECK(document::refuse_special_file(entry->path()));
       if (!entry->is_regular_file()) continue;
       bytes += entry->file_size();
       largest = std::max(largest, std::pair<std::uint64_t, std::string>(entry->file_size(), path));

@@ -5,11 +5,13 @@
 
 #include "harness/base/log.h"
 #include "harness/base/whole_file.h"
+#include "harness/document/special_file.h"
 
 namespace chamber::matrix {
 
 Costs Costs::load(const std::filesystem::path& file) {
   Costs costs;
+  if (!document::refuse_special_file(file)) return costs;
   std::ifstream stream(file);
   if (!stream) return costs;
   const nlohmann::json saved = nlohmann::json::parse(stream, nullptr, false);

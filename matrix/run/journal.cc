@@ -9,6 +9,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "harness/document/special_file.h"
+
 namespace chamber::matrix {
 namespace {
 
@@ -51,6 +53,7 @@ Result<Journal> Journal::open(const fs::path& folder, const JournalHead& head, b
                 "{} holds a matrix that was already started; continue with --resume, or choose another directory",
                 folder.string());
   }
+  CHAMBER_CHECK(document::refuse_special_file(path));
   Fd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
   if (!file.valid()) return fail_errno(errno, "creating {}", path.string());
   Journal journal(std::move(lock), std::move(file));

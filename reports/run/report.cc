@@ -6,6 +6,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "harness/document/special_file.h"
 #include "reports/format/figures.h"
 #include "reports/run/failure_time.h"
 
@@ -13,6 +14,7 @@ namespace chamber {
 namespace {
 
 Result<nlohmann::json> load_json(const std::filesystem::path& path) {
+  CHAMBER_CHECK(document::refuse_special_file(path));
   errno = 0;
   std::ifstream file(path, std::ios::binary);
   if (!file) return fail(ErrorKind::kInput, "{}: {}", path.string(), errno_text(errno));

@@ -1,6 +1,7 @@
 #include "scenarios/language/project.h"
 
 #include "harness/base/home.h"
+#include "harness/document/yaml_name.h"
 
 namespace chamber::language {
 
@@ -22,9 +23,8 @@ Result<fs::path> own_project() {
 
 Result<fs::path> own_or_ours(const fs::path& own, const fs::path& ours) {
   const fs::path project = CHAMBER_TRY(own_project());
-  std::error_code error;
-  if (!project.empty() && fs::exists(project / own, error)) return project / own;
-  return home_folder() / ours;
+  if (project.empty()) return home_folder() / ours;
+  return document::find_yaml((project / own).replace_extension()).value_or(home_folder() / ours);
 }
 
 }  // namespace chamber::language

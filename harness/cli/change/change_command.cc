@@ -9,6 +9,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/scalars.h"
+#include "harness/document/yaml_name.h"
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
@@ -69,8 +70,7 @@ Result<std::vector<ChangeRun>> runs_of_components(const ChangeOptions& options, 
     request.name = name + "-changed";
     request.base = "parts/change-" + name;
     const auto has_base = [&](const std::filesystem::path& folder) {
-      std::error_code error;
-      return std::filesystem::exists(folder / (request.base + ".yaml"), error);
+      return document::find_yaml(folder / request.base).has_value();
     };
     if (std::ranges::none_of(request.scenarios, has_base)) {
       progress.line(fmt::format("warning: {} gets no load; to test it, write .chamber/scenarios/{}.yaml or use --like",

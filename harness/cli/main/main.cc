@@ -14,10 +14,13 @@
 #include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/servers/surroundings.h"
+#include "harness/base/home.h"
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/completion/complete.h"
 #include "harness/cli/manual.h"
+#include "harness/cli/unused_files.h"
+#include "harness/document/yaml_name.h"
 #include "harness/session/attach/attach_host.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
@@ -87,6 +90,12 @@ bool reads_services(const std::string& command) {
   return std::ranges::find(commands, command) != commands.end();
 }
 
+chamber::Result<void> warn_of_unused_files(const std::vector<std::string>& words) {
+  for (const std::string& warning : CHAMBER_TRY(chamber::unused_files(chamber::project_folder(), words)))
+    fmt::print(stderr, "warning: {}\n", warning);
+  return {};
+}
+
 int dispatch(const CLI::App& app, Arguments& a) {
   const std::string name = app.get_subcommands().front()->get_name();
   if (reads_services(name)) {
@@ -104,6 +113,8 @@ int dispatch(const CLI::App& app, Arguments& a) {
   }
   if (name == "change") {
     a.change.common = a.common;
+    if (app.get_subcommand("change")->count("--on") == 0)
+      a.change.on = chamber::document::with_any_yaml_ending(a.change.on);
     if (app.get_subcommand("change")->count("--seed") > 0) a.change.seed = a.seed;
     return chamber::change_command(a.change);
   }
@@ -188,6 +199,9 @@ int main(int argc, char** argv) {
     if (const auto added = chamber::servers::add_given(given, arguments.common.servers); !added) {
       return chamber::report_error(added.error());
     }
+  }
+  if (const std::string name = app.get_subcommands().front()->get_name(); reads_services(name) || name == "gate") {
+    if (const auto checked = warn_of_unused_files(words); !checked) return chamber::report_error(checked.error());
   }
   return dispatch(app, arguments);
 }

@@ -16,6 +16,7 @@
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
 #include "harness/document/quantity.h"
+#include "harness/document/yaml_name.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -48,21 +49,19 @@ constexpr document::Limits kPlanLimits = {.bytes = 256 << 20};
 // A name stands for matrix/<name>.yaml, the team's own first.
 Result<fs::path> matrix_file(const std::string& name) {
   fs::path path(name);
-  if (path.extension() == ".yaml" || path.extension() == ".json") return path;
+  if (document::is_yaml_name(path) || path.extension() == ".json") return path;
   return language::own_or_ours("matrix" / fs::path(name + ".yaml"), "matrix" / fs::path(name + ".yaml"));
 }
 
-Result<matrix::Environments> environments_in(const fs::path& folder) {
-  const fs::path file = folder / "matrix/environments.yaml";
+Result<matrix::Environments> environments_in(const fs::path& file) {
   return matrix::read_environments(CHAMBER_TRY(document::read_text(file)), file.string());
 }
 
 Result<matrix::Environments> all_environments() {
-  matrix::Environments environments = CHAMBER_TRY(environments_in(home_folder()));
+  matrix::Environments environments = CHAMBER_TRY(environments_in(home_folder() / "matrix/environments.yaml"));
   const fs::path project = CHAMBER_TRY(language::own_project());
-  std::error_code error;
-  if (!project.empty() && fs::exists(project / "matrix/environments.yaml", error)) {
-    put_over(environments, CHAMBER_TRY(environments_in(project)));
+  if (const auto own = project.empty() ? std::nullopt : document::find_yaml(project / "matrix/environments")) {
+    put_over(environments, CHAMBER_TRY(environments_in(*own)));
   }
   return environments;
 }

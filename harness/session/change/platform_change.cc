@@ -8,6 +8,7 @@
 #include "fixtures/kind/cluster/install_plan.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/registry/registry.h"
+#include "harness/document/yaml_name.h"
 #include "harness/session/platform/foreseen_platform.h"
 
 namespace chamber {
@@ -33,7 +34,7 @@ std::vector<std::string> paths_named_by(const PlatformFile& platform) {
 // A revision without the platform file gets that of the working tree.
 Result<PlatformFile> platform_at(const GitRevision& revision, const PlatformFile& current) {
   const fs::path folder = kubernetes::rendering::resolved(folder_of(current));
-  const fs::path file = revision.place_of(folder / current.file.filename());
+  const fs::path file = document::with_any_yaml_ending(revision.place_of(folder / current.file.filename()));
   if (!kubernetes::rendering::is_there(file)) {
     CHAMBER_CHECK(kubernetes::rendering::make_directories(file.parent_path()));
     CHAMBER_CHECK(kubernetes::rendering::write_text(file, CHAMBER_TRY(document::read_text(current.file))));
