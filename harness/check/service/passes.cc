@@ -58,6 +58,12 @@ class RoundJudge {
     for (const Event& event : history.events) {
       if (event.kind == EventKind::kNote && event.subject == subject) rounds_.push_back(round_in(event));
     }
+    // Recordings up to 0.5.0 call such a round passed.
+    for (RecordedRound& round : rounds_) {
+      if (round.judgement != Judgement::kPass || round.cases >= rounds_.front().cases) continue;
+      round.judgement = Judgement::kInconclusive;
+      round.summary += "; fewer cases ran than in the first round";
+    }
   }
 
   CheckResult judge() {
