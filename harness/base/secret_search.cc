@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstring>
@@ -22,22 +23,31 @@ bool is_below(const fs::path& path, const std::vector<fs::path>& folders) {
   });
 }
 
-Result<void> search_file(const fs::path& path, const fs::path& shown, const SecretFinder& finder,
-                         SecretSearchResult& result) {
+// Gets a file's path relative to the searched folder, and its text.
+using FileVisitor = std::function<Result<void>(const fs::path&, std::string_view)>;
+
+Result<void> visit_file(const fs::path& path, const fs::path& shown, const FileVisitor& visit) {
   const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.valid()) return fail_errno(errno, "searching {} for secrets", path.string());
   struct stat facts {};
   if (fstat(file.get(), &facts) != 0) return fail_errno(errno, "searching {} for secrets", path.string());
-  ++result.files;
-  if (facts.st_size == 0) return {};
+  if (facts.st_size == 0) return visit(shown, "");
   const auto size = static_cast<std::size_t>(facts.st_size);
   void* const text = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file.get(), 0);
   if (text == MAP_FAILED) return fail_errno(errno, "reading {}", path.string());
-  for (const std::string& name : finder.find_in({static_cast<const char*>(text), size})) {
-    result.found.push_back(name + " in " + shown.string());
-  }
+  Result<void> visited = visit(shown, {static_cast<const char*>(text), size});
   munmap(text, size);
-  result.bytes += size;
+  return visited;
+}
+
+Result<void> visit_files(const fs::path& folder, const std::vector<fs::path>& except, const FileVisitor& visit) {
+  std::error_code problem;
+  for (const auto& entry : fs::recursive_directory_iterator(folder, problem)) {
+    const fs::path shown = entry.path().lexically_relative(folder);
+    if (!entry.is_regular_file(problem) || entry.is_symlink(problem) || is_below(shown, except)) continue;
+    CHAMBER_CHECK(visit_file(entry.path(), shown, visit));
+  }
+  if (problem) return fail(ErrorKind::kHarness, "searching {} for secrets: {}", folder.string(), problem.message());
   return {};
 }
 
@@ -85,19 +95,23 @@ SecretFinder::SecretFinder(std::vector<Secret> secrets) : secrets_(std::move(sec
   }
 }
 
-std::vector<std::string> SecretFinder::find_in(std::string_view text) const {
-  std::set<std::size_t> found;
+void SecretFinder::visit(std::string_view text, const std::function<void(std::size_t, const Secret&)>& found) const {
   for (std::size_t at = 0; at + kBeginning <= text.size(); ++at) {
     const std::uint64_t word = beginning_of(text.data() + at);
     if (!maybe_[slot_of(word)]) continue;
     const auto [first, last] = by_beginning_.equal_range(word);
     for (auto entry = first; entry != last; ++entry) {
-      if (text.substr(at).starts_with(secrets_[entry->second].value)) found.insert(entry->second);
+      if (text.substr(at).starts_with(secrets_[entry->second].value)) found(at, secrets_[entry->second]);
     }
   }
+}
+
+std::vector<std::string> SecretFinder::find_in(std::string_view text) const {
+  std::set<const Secret*> found;
+  visit(text, [&](std::size_t, const Secret& secret) { found.insert(&secret); });
   std::vector<std::string> names;
-  for (const std::size_t index : found) {
-    const std::string& name = secrets_[index].name;
+  for (const Secret* const secret : found) {
+    const std::string& name = secret->name;
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   }
   return names;
@@ -107,14 +121,33 @@ Result<SecretSearchResult> search_secrets(const fs::path& folder, const std::vec
                                           const std::vector<fs::path>& except) {
   SecretSearchResult result;
   const SecretFinder finder(secrets);
-  std::error_code problem;
-  for (const auto& entry : fs::recursive_directory_iterator(folder, problem)) {
-    const fs::path shown = entry.path().lexically_relative(folder);
-    if (!entry.is_regular_file(problem) || entry.is_symlink(problem) || is_below(shown, except)) continue;
-    CHAMBER_CHECK(search_file(entry.path(), shown, finder, result));
-  }
-  if (problem) return fail(ErrorKind::kHarness, "searching {} for secrets: {}", folder.string(), problem.message());
+  CHAMBER_CHECK(visit_files(folder, except, [&](const fs::path& shown, std::string_view text) -> Result<void> {
+    ++result.files;
+    result.bytes += text.size();
+    for (const std::string& name : finder.find_in(text)) result.found.push_back(name + " in " + shown.string());
+    return {};
+  }));
   return result;
+}
+
+Result<bool> mask_secrets(const fs::path& folder, const std::vector<Secret>& secrets) {
+  const SecretFinder finder(secrets);
+  bool any = false;
+  const auto mask = [&](const fs::path& shown, std::string_view text) -> Result<void> {
+    std::vector<std::pair<std::size_t, std::size_t>> places;  // all of them first, because they may overlap
+    finder.visit(text, [&](std::size_t at, const Secret& secret) { places.emplace_back(at, secret.value.size()); });
+    if (places.empty()) return {};
+    any = true;
+    const Fd file(open((folder / shown).c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC));
+    for (const auto& [at, size] : places) {
+      if (!file.valid() ||
+          std::cmp_not_equal(pwrite(file.get(), std::string(size, '*').data(), size, static_cast<off_t>(at)), size))
+        return fail_errno(errno, "masking a secret in {}", (folder / shown).string());
+    }
+    return {};
+  };
+  CHAMBER_CHECK(visit_files(folder, {}, mask));
+  return any;
 }
 
 }  // namespace chamber

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -19,6 +20,8 @@ class SecretFinder {
   explicit SecretFinder(std::vector<Secret> secrets);
   // The names of those that stand in the text, as they are or as a JSON string has them, each once.
   [[nodiscard]] std::vector<std::string> find_in(std::string_view text) const;
+  // Calls `found` with the offset of each occurrence.
+  void visit(std::string_view text, const std::function<void(std::size_t, const Secret&)>& found) const;
 
  private:
   // Secrets are found by their first eight bytes, and most places of a text are passed by one look at this table.
@@ -38,5 +41,9 @@ struct SecretSearchResult {
 [[nodiscard]] Result<SecretSearchResult> search_secrets(const std::filesystem::path& folder,
                                                         const std::vector<Secret>& secrets,
                                                         const std::vector<std::filesystem::path>& except = {});
+
+// Overwrites the secrets in those files with asterisks, and returns whether there were any. A process may go on
+// appending to a file meanwhile.
+[[nodiscard]] Result<bool> mask_secrets(const std::filesystem::path& folder, const std::vector<Secret>& secrets);
 
 }  // namespace chamber

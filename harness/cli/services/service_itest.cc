@@ -97,6 +97,9 @@ checks: [{linearizable: my-store.items}]
   const Ended ended = run("quiet", {"--set", "stack.my-store.mistake=logs_keys"});
   EXPECT_EQ(judgement_of("no_secret_leaked"), "fail");
   EXPECT_THAT(ended.out + ended.err + text_of(last_run() / "report.html"), Not(HasSubstr("hacked")));
+  std::string logs;
+  for (const auto& file : fs::directory_iterator(last_run() / "logs")) logs += text_of(file);
+  EXPECT_THAT(logs, testing::AllOf(HasSubstr("********"), Not(HasSubstr("hacked"))));
 }
 
 TEST_F(OwnService, SendsRequestsOnlyToReadyNodesAndRestartsOneThatExits) {

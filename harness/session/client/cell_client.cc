@@ -5,6 +5,7 @@
 
 #include <atomic>
 
+#include "harness/base/log.h"
 #include "harness/session/host/cell_host.h"
 #include "harness/session/wire_format.h"
 
@@ -66,6 +67,11 @@ Result<json> CellConnection::command(const json& request, const CellEvent& on_ev
     if (body.contains("done")) return body;
     if (on_event) on_event(body);
   }
+}
+
+void CellConnection::mask_logs() {
+  const auto masked = command({{"do", "mask_logs"}}, {}, {}, Deadline::in(std::chrono::seconds(15)));
+  if (!masked) log::warn("the cell's logs may contain secrets: {}", masked.error().message());
 }
 
 Result<void> CellConnection::hold() {

@@ -36,6 +36,9 @@ class CellConnection {
   // Until the user interrupts, which is no error. kHarness when the cell ends before.
   Result<void> hold();
 
+  // Has the cell remove its secrets from its logs, which outlive it. Warns if it does not.
+  void mask_logs();
+
  private:
   Channel channel_;
 };

@@ -240,6 +240,7 @@ class KindCell final : public OwnedCell {
 
   Result<void> end() {
     open_ = false;
+    if (connection_) connection_->mask_logs();
     connection_.reset();
     keeper_.shut_down();  // it now does what it would do if we died
     const auto ended = process_.wait(Deadline::in(stop_timeout_));

@@ -51,6 +51,7 @@ class LocalCell final : public OwnedCell {
  private:
   Result<void> end() {
     open_ = false;
+    connection_.mask_logs();
     // Process 1 takes everything with it; there is nothing that a gentler way would save.
     CHAMBER_CHECK(process_.signal(SIGKILL));
     const auto ended = process_.wait(Deadline::in(stop_timeout_));

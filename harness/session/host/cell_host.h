@@ -16,6 +16,7 @@
 //   {"do": "env"}, {"do": "status"}
 //   {"do": "exec", "node": name, "arguments": […]} with three descriptors
 //   {"do": "detach"}    the cell outlives the connection that made it
+//   {"do": "mask_logs"} removes secrets from the logs, before the owner kills the cell
 //   {"do": "down"}      ends every node; then this process ends
 #pragma once
 

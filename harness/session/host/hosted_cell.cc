@@ -9,6 +9,7 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/service/workloads/definitions.h"
+#include "harness/base/secret_search.h"
 #include "harness/base/secrets.h"
 #include "harness/document/json_value.h"
 #include "harness/session/run_artifacts.h"
@@ -40,6 +41,13 @@ Result<json> try_service(Platform& platform, const std::function<void(const json
   return json{{"done", true}};
 }
 
+// Only when the cell ends: until then, no_secret_leaked must find them in every run.
+Result<bool> mask_logs(const std::filesystem::path& cell) {
+  std::error_code missing;
+  if (!std::filesystem::exists(cell / "logs", missing)) return false;
+  return mask_secrets(cell / "logs", secrets().all());
+}
+
 }  // namespace
 
 Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, const std::stop_token& stop) {
@@ -50,6 +58,8 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
     CHAMBER_CHECK(driver_.bind_claims(message, resources_));
     return json{{"done", true}};
   }
+  // Before the owner kills the cell. A server that has logged a secret must be gone, or it could log it again.
+  if (what == "mask_logs") return platform_ && CHAMBER_TRY(mask_logs(path())) ? down() : json{{"done", true}};
   if (!platform_) return fail(ErrorKind::kHarness, "the cell is not open yet");
   if (what == "up") return up(tell, request, stop);
   if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
@@ -186,6 +196,7 @@ Result<json> HostedCell::down() {
           [&, i] { outcomes[i] = substrate_->processes().signal_all(substrate_->nodes()[i].name, SIGKILL); });
     }
   }
+  CHAMBER_TRY(mask_logs(path()));
   for (Result<void>& outcome : outcomes) CHAMBER_CHECK(std::move(outcome));
   return json{{"done", true}};
 }
