@@ -62,7 +62,7 @@ std::string renamed(const std::string& text, const fs::path& file) {
 Result<int> start_scenario(const std::string& name, const std::string& from) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path other = CHAMBER_TRY(catalogue.find(from));
-  const fs::path file = CHAMBER_TRY(place_of(name, catalogue, other));
+  const fs::path file = document::with_any_yaml_ending(CHAMBER_TRY(place_of(name, catalogue, other)));
   std::error_code error;
   if (fs::exists(file, error))
     return fail(ErrorKind::kInput, "{} is there already; choose another name", file.string());
