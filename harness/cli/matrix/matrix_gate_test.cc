@@ -95,14 +95,14 @@ TEST_F(GateBaseline, IsNeverAReleaseThatWasRefusedOrNotJudged) {
   ASSERT_THAT(gate("v2"), HasSubstr("exit 1"));
   run_release("v3", 5.9);
   run_release("v4", 5.9);
-  EXPECT_THAT(gate("v4"), AllOf(HasSubstr("1 of 6 figures worse than in v1"), HasSubstr("exit 1")));
+  EXPECT_THAT(gate("v4"), AllOf(HasSubstr("6 of 36 figures worse than in v1"), HasSubstr("exit 1")));
 }
 
 TEST_F(GateBaseline, IsTheLatestEarlierReleaseThatPassed) {
   pass_first_release();
   run_release("v2", 2.0);
   ::unsetenv("CI_COMMIT_TAG");  // the store knows which release these runs belong to
-  EXPECT_THAT(gate("v2"), AllOf(HasSubstr("0 of 6 figures worse than in v1"), HasSubstr("exit 0")));
+  EXPECT_THAT(gate("v2"), AllOf(HasSubstr("0 of 36 figures worse than in v1"), HasSubstr("exit 0")));
   run_release("v3", 2.0);
   EXPECT_THAT(gate("v3"), AllOf(HasSubstr("than in v2"), HasSubstr("exit 0")));
   ::setenv("CI_COMMIT_TAG", "v2", 1);
