@@ -18,7 +18,7 @@ LIMIT_MINUTES = 30
 
 QUICK = ("unit", "checks")
 DEFAULT = (*QUICK, "smoke")  # these need neither root nor Docker
-LANDING = (*DEFAULT, "tidy-changed", "kind-landing")
+LANDING = (*DEFAULT, "tidy-changed", "buggy-store-short", "kind-landing")
 
 NEED_ROOT = "|".join(pathlib.Path(__file__).with_name("root-tests.txt").read_text().split())
 ASSERT_SPEED = (r"^Forms\.TakeTimeAsTheTextIsLong|^DeliveryCostTest\.|^OpenLoopTest\.AddsThreadsUntilTheRateIsMet"
@@ -100,7 +100,7 @@ def landing_parts() -> Iterator[Part]:
     yield Part("checks", "released promises, the manual's examples, the CI scripts, and lint without clang-tidy", WITH_BUILD, (
         Command(f"ci/released/check {CHAMBER}"),
         Command(f"ci/docs-test {CHAMBER}"),
-        Command("python3 -m unittest discover -s ci -p '*_test.py'", files=r"^ci/(suite/|function_coverage/)?\w+_test\.py$"),
+        Command("python3 -m unittest discover -s ci -p '*_test.py'", files=r"^ci/(?!staging/).*_test\.py$"),
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
         Command("python3 -m ci.suite.membership")))
@@ -110,6 +110,8 @@ def landing_parts() -> Iterator[Part]:
         Scenario("failover/vault-leader-killed", system="broken")))
     yield Part("tidy-changed", "clang-tidy of the files that changed since ci/tidy-baseline", (PACKAGES,),
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
+    yield Part("buggy-store-short", "one run of stores with seeded bugs", WITH_SERVERS,
+               (Command(f'python3 -m ci.buggy_store {CHAMBER} 1-30 --short --out "$RESULTS/buggy-store-short"'),))
     # It has no latency limit, which two cores could miss beside a control plane.
     yield Part("kind-landing", "one scenario on Kubernetes", WITH_CLUSTER, (Scenario("failover/vault-leader-isolated", "kind"),))
 
@@ -149,6 +151,8 @@ def server_parts() -> Iterator[Part]:
                (*WITH_SERVERS, needs.servers("opentofu"), MONITORING_SERVERS),
                (Ctest("night", 14),))
     yield Part("selftest", "every deliberately broken system", WITH_SERVERS, (Command(f"{CHAMBER} selftest --jobs 1"),))
+    yield Part("buggy-store", "300 stores with seeded bugs", WITH_SERVERS,
+               (Command(f'python3 -m ci.buggy_store {CHAMBER} 1-300 --out "$RESULTS/buggy-store"'),))
     yield Part("track-record", "upstream bugs on affected and unaffected releases", (*WITH_SERVERS, TRACK_RECORD_SERVERS),
                (Matrix("track-record", defects=sum(name.startswith("track-record/") for name in catalogue.substrates())),))
     count = 5
