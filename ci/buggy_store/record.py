@@ -16,7 +16,7 @@ Exchange = tuple[Request, Answer]
 APART_SECONDS = 0.25
 REVOCATION_SECONDS = 5  # the manual's limit for handed-out credentials
 OUTAGE_MARGIN_SECONDS = 2
-LOAD_SECONDS = 30
+LOAD_SECONDS = 32
 MOST_OPEN_TRANSFERS = 14
 
 

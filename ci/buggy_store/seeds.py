@@ -54,7 +54,7 @@ def data_bug(kind: str, model: str, draw: random.Random) -> Bug:
 
 def service_bug(kind: str, operations: tuple[str, ...], draw: random.Random) -> Bug:
     """Most are long and total, because a short or partial failure breaks no limit of the scenario."""
-    start, length = draw.choice([(draw.uniform(3, 5), draw.uniform(18, 22)), (draw.uniform(3, 23), math.inf)])
+    start, length = draw.choice([(draw.uniform(3, 5), draw.uniform(20, 24)), (draw.uniform(3, 23), math.inf)])
     extents = [(1, 1, math.inf), (4, 1, math.inf), (1, 0.3, math.inf), (1, 1, 1)]
     [(one_key_in, chance, times)] = draw.choices(extents, weights=[24, 3, 1, 1])
     return Bug(kind, draw.choice([operations, (draw.choice(operations),)]), one_key_in, round(start, 1), round(length, 1),

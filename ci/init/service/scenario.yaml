@@ -4,8 +4,8 @@ stack: {postgres: 3, SERVICE: 2}
 load:
   - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
 faults:
-  - {at: 5s, do: kill, target: postgres.primary, for: 15s}
-duration: 30s
+  - {at: 5s, do: kill, target: postgres.primary, for: 17s}
+duration: 32s
 checks:
   - {roles_changed: postgres.primary}
   - {outage: SERVICE.api, at_most: patroni.failover_budget}
