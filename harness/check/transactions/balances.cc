@@ -14,6 +14,23 @@
 namespace chamber {
 namespace {
 
+// Many unknown transfers can explain almost any single read, but each takes effect only once. This is what they have
+// left to explain in one account.
+struct UnknownCredit {
+  std::int64_t gains = 0;
+  std::int64_t losses = 0;
+  std::int64_t effect = 0;  // beyond the settled balance
+
+  // Uses as little as brings the effect into this range.
+  bool reach(std::int64_t least, std::int64_t most) {
+    const std::int64_t step = std::clamp(effect, least, most) - effect;
+    if (step > gains || -step > losses) return false;
+    (step > 0 ? gains : losses) -= std::abs(step);
+    effect += step;
+    return true;
+  }
+};
+
 class BalanceAudit {
  public:
   BalanceAudit(const History& history, const BalancesOptions& options)
@@ -46,7 +63,8 @@ class BalanceAudit {
   struct Transfer {
     MoneyMove move;
     Instant start;
-    Instant applied_by;      // when it was acknowledged or certainly seen; else kNever
+    Instant applied_by;  // when it was acknowledged or certainly seen; else kNever
+    bool is_unknown = false;
     bool was_taken = false;  // to explain the previous read
   };
 
@@ -57,19 +75,26 @@ class BalanceAudit {
     if (std::max(move.from, move.to) >= settled_.size() || move.from == move.to) return false;
     const bool is_acknowledged = operation.outcome == Outcome::kOk;
     result_.operations += is_acknowledged ? 1 : 0;
-    transfers_.push_back({move, operation.start, is_acknowledged ? operation.end : kNever});
+    transfers_.push_back({move, operation.start, is_acknowledged ? operation.end : kNever, !is_acknowledged});
     return move.amount > 0 && move.amount < kLargest;
   }
 
   // Settles what the read must show, and returns what it may show, the likeliest first. Reads come by their start.
   std::vector<Transfer*> advance_to(const Operation& read) {
-    for (; begun_ < transfers_.size() && transfers_[begun_].start <= read.end; ++begun_)
-      open_.push_back(&transfers_[begun_]);
+    for (; begun_ < transfers_.size() && transfers_[begun_].start <= read.end; ++begun_) {
+      const Transfer& transfer = *open_.emplace_back(&transfers_[begun_]);
+      if (!transfer.is_unknown) continue;
+      credits_[transfer.move.from].losses += transfer.move.amount;
+      credits_[transfer.move.to].gains += transfer.move.amount;
+    }
     std::vector<Transfer*> optional;
     for (Transfer* transfer : std::exchange(open_, {})) {
       if (transfer->applied_by < read.start) {
         settled_[transfer->move.from] -= transfer->move.amount;
         settled_[transfer->move.to] += transfer->move.amount;
+        if (!transfer->is_unknown) continue;
+        credits_[transfer->move.from].effect += transfer->move.amount;
+        credits_[transfer->move.to].effect -= transfer->move.amount;
         continue;
       }
       open_.push_back(transfer);
@@ -92,7 +117,8 @@ class BalanceAudit {
     std::vector<MoneyMove> moves(optional.size());
     std::ranges::transform(optional, moves.begin(), &Transfer::move);
     const MoveSubset subset = find_moves(moves, change, read.final ? kStepsOfFinalRead : kStepsOfRead);
-    if (subset.is == MoveSubset::Is::kImpossible) return reject(read, optional.size());
+    if (subset.is == MoveSubset::Is::kImpossible || !has_credit_for(read, optional, change))
+      return reject(read, optional.size());
     if (subset.is == MoveSubset::Is::kUndecided) return;
     ++explained_;
     last_good_ = &read;
@@ -102,6 +128,23 @@ class BalanceAudit {
       if (transfer.was_taken && read.end < transfer.applied_by && is_needed(moves, i, change))
         transfer.applied_by = read.end;
     }
+  }
+
+  bool has_credit_for(const Operation& read, const std::vector<Transfer*>& optional,
+                      const std::vector<std::int64_t>& change) {
+    if (read.start <= credit_used_until_) return true;  // reads that overlap have no known order
+    credit_used_until_ = read.end;
+    std::vector<std::int64_t> least = change;
+    std::vector<std::int64_t> most = change;
+    for (const Transfer* transfer : optional) {
+      if (transfer->is_unknown) continue;
+      least[transfer->move.to] -= transfer->move.amount;
+      most[transfer->move.from] += transfer->move.amount;
+    }
+    for (std::size_t i = 0; i < change.size(); ++i) {
+      if (!credits_[i].reach(least[i], most[i])) return false;
+    }
+    return true;
   }
 
   // Among many moves, others can almost always stand in for one, so it is not worth a search.
@@ -123,6 +166,7 @@ class BalanceAudit {
         wrong.push_back(fmt::format("account {} has {} instead of {}", i, balances[i], settled_[i]));
     }
     if (balances.size() != settled_.size()) wrong = {fmt::format("there are {} accounts", settled_.size())};
+    if (wrong.empty()) wrong = {"it takes back a change that an earlier read showed"};
     std::vector<std::string> details{fmt::format("{}", fmt::join(wrong, ", "))};
     if (optional > 0) details.push_back(fmt::format("{} unknown or concurrent transfers do not explain it", optional));
     if (wrong_++ == 0 && last_good_ != nullptr) details.push_back("last good read: " + history_.describe(*last_good_));
@@ -155,6 +199,8 @@ class BalanceAudit {
   std::size_t begun_ = 0;            // so many of them are open or settled
   std::vector<Transfer*> open_;
   std::vector<std::int64_t> settled_;
+  std::vector<UnknownCredit> credits_ = std::vector<UnknownCredit>(settled_.size());
+  Instant credit_used_until_ = Instant::min();
   const Operation* last_good_ = nullptr;
   std::uint64_t explained_ = 0;
   std::uint64_t wrong_ = 0;

@@ -74,6 +74,17 @@ TEST_F(BalancesTest, AnUnknownTransferThatWasSeenMustStay) {
   EXPECT_EQ(judge(true).judgement, Judgement::kFail);
 }
 
+TEST_F(BalancesTest, AnUnknownTransferExplainsOnlyOneChange) {
+  transfer({0, 1, 5}, 0, 1);
+  for (const MoneyMove& move : {MoneyMove{0, 1, 5}, {0, 1, 5}, {1, 0, 5}, {1, 0, 5}})
+    transfer(move, 2, 3, Outcome::kUnknown);
+  for (const std::int64_t start : {100, 200, 300}) {
+    look({100, 100, 100}, start);
+    look({95, 105, 100}, start + 10);
+    EXPECT_EQ(judge(true).judgement, start < 300 ? Judgement::kPass : Judgement::kFail);
+  }
+}
+
 TEST_F(BalancesTest, ACorrectBankPassesWithFewAndWithManyUnknownTransfers) {
   Random random(1);
   for (const std::size_t accounts : {2, 4, 8, 50}) {
