@@ -9,6 +9,7 @@
 #include "harness/history/test_files.h"
 #include "harness/history/text/jsonl.h"
 #include "harness/load/http_workload.h"
+#include "harness/load/load_end.h"
 #include "harness/load/test_workload.h"
 #include "harness/net/http/http_server.h"
 
@@ -42,6 +43,13 @@ class NewConnections : public testing::Test {
   std::unique_ptr<Client> client_ = workload_.client(0).value();
   Session session_{recorder_.get(), workload_.name(), numbers_};
 };
+
+TEST(LoadEnd, IsAnnouncedOnlyToTheLoadThatRuns) {
+  const std::stop_token first = next_load_end();
+  announce_load_end();
+  EXPECT_TRUE(first.stop_requested());
+  EXPECT_FALSE(next_load_end().stop_requested());
+}
 
 TEST_F(NewConnections, FinalReadsShareOneConnectionThatTheLoadNeverUsed) {
   session_.perform(*client_, {}, soon());

@@ -13,6 +13,7 @@
 #include "harness/cell/target_list.h"
 #include "harness/history/reader.h"
 #include "harness/history/recorder.h"
+#include "harness/load/load_end.h"
 #include "harness/load/open_loop.h"
 #include "harness/load/session.h"
 #include "harness/load/starvation_watch.h"
@@ -120,7 +121,9 @@ load::LoadOptions options_of(const language::LoadEntry& entry, const language::P
   // Twice a second, but not more often than the load itself.
   options.probes.every = std::chrono::duration_cast<Duration>(
       std::chrono::duration<double>(1 / std::clamp(entry.rate->per_second(), 0.1, 2.0)));
-  options.probes.timeout = std::max(options.probes.timeout, *entry.timeout);
+  // A login takes several round trips more than a request.
+  options.probes.timeout =
+      *entry.timeout + std::clamp<Duration>(*entry.timeout, std::chrono::seconds(1), std::chrono::seconds(2));
   options.workers_most = static_cast<std::uint32_t>(**entry.clients);
   return options;
 }
@@ -198,6 +201,7 @@ class Run {
     outcome_.load_length = now() - begin;
     outcome_.harness_cpu_seconds = process_cpu_seconds() - cpu_before;
     outcome_.receivers_cpu_seconds = seconds(cpu_in_receivers() - in_receivers_before);
+    load::announce_load_end();
     auto fault_outcomes = faults.finish();
     CHAMBER_CHECK(acts.finish());
     live.request_stop();

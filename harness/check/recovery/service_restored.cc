@@ -19,6 +19,8 @@ class Restoration {
     result_.check = fmt::format("{} {}", kServiceRestored, workload);
     for (const Operation* operation : operations_of(history, workload)) {
       (operation->final ? final_reads_ : load_).push_back(operation);
+      if (operation->function == Function::kRead && operation->outcome == Outcome::kOk)
+        last_read_[{operation->key, operation->value}] = operation->start;
     }
     std::ranges::stable_sort(load_, {}, &Operation::intended);
   }
@@ -82,6 +84,7 @@ class Restoration {
     if (last.label != 0 && last.intended < last_fault_removed() + kTimeToRecover && succeeded_after_load(last)) return;
     if (is_served_at_end(operations)) {
       judge_progress(kind, operations);
+      judge_keys(kind, operations);
     } else {
       report_failing(fmt::format("{} operations", kind), operations);
     }
@@ -105,10 +108,51 @@ class Restoration {
            *operations.back());
   }
 
-  // With some nodes down, some probes fail. It counts when no new client is served.
+  // With a node down, some probes fail. It counts when the last ones all do, or most of the last twelve.
   void judge_probes() {
-    const auto last_served = std::ranges::find(probes_.rbegin(), probes_.rend(), Outcome::kOk, &Operation::outcome);
-    if (last_served - probes_.rbegin() >= kLeastLateFailures) report_failing("new connections", probes_);
+    constexpr std::ptrdiff_t kLast = 12;
+    const auto newest = probes_.rbegin();
+    const auto served_of_last = [&](std::ptrdiff_t count) {
+      return std::ssize(probes_) < count
+                 ? count
+                 : std::ranges::count(newest, newest + count, Outcome::kOk, &Operation::outcome);
+    };
+    const bool is_back = served_of_last(2) == 2;
+    if (served_of_last(kLeastLateFailures) == 0 || (!is_back && 2 * served_of_last(kLast) < kLast))
+      report_failing("new connections", probes_);
+  }
+
+  // A cas that was refused although a later read still found the value that it expected.
+  [[nodiscard]] bool is_refused_wrongly(const Operation& cas) const {
+    const auto read = last_read_.find({cas.key, cas.expected});
+    return cas.function == Function::kCas && read != last_read_.end() && read->second > cas.end;
+  }
+
+  // Keys that never work again while the others do. One in ten is tolerated, as in `served_again`.
+  void judge_keys(std::string_view kind, const Tried& operations) {
+    constexpr std::size_t kKeysToOne = 10;
+    const Instant late = last_fault_removed() + kTimeToRecover;
+    std::map<std::uint64_t, Tried> failures;  // of each key, since its last success
+    Instant last_success;
+    for (const Operation* operation : operations) {
+      Tried& of_key = failures[operation->key];
+      if (operation->outcome == Outcome::kOk) {
+        of_key.clear();
+        last_success = operation->intended;
+      } else if (served(history_, *operation) ? is_refused_wrongly(*operation)
+                                              : operation->intended < last_success + std::chrono::seconds(1)) {
+        if (operation->intended >= late) of_key.push_back(operation);
+      }
+    }
+    const std::size_t keys = failures.size();
+    std::erase_if(failures, [&](const auto& key) {
+      return std::ssize(key.second) < kLeastLateFailures ||
+             key.second.back()->intended < load_.back()->intended - 2 * kTimeToRecover;
+    });
+    if (failures.size() < 2 || failures.size() * kKeysToOne <= keys) return;
+    report(Judgement::kFail,
+           fmt::format("{} operations on {} of {} keys never succeeded again", kind, failures.size(), keys),
+           *failures.begin()->second.back());
   }
 
   void report_failing(const std::string& what, const Tried& operations) {
@@ -154,6 +198,7 @@ class Restoration {
   Tried probes_;
   Tried load_;  // by intended start
   Tried final_reads_;
+  std::map<std::pair<std::uint64_t, std::optional<std::int64_t>>, Instant> last_read_;  // by key and value
   CheckResult result_;
 };
 

@@ -102,6 +102,33 @@ TEST_F(ServedMeansProgress, ARareNamedOperationThatStaysBrokenIsNamed) {
   EXPECT_THAT(restored().summary, testing::StartsWith("checkout"));
 }
 
+TEST_F(ServedMeansProgress, SeveralKeysThatNeverWorkAgainFail) {
+  add(Function::kWrite, 50, [&](std::int64_t at, Operation& write) {
+    write.key = static_cast<std::uint64_t>(at / 50 % 20);
+    if (at > 7000 && write.key % 7 == 0) refuse(write, "status 503");
+  });
+  EXPECT_EQ(restored().summary, "write operations on 3 of 20 keys never succeeded again");
+}
+
+TEST_F(ServedMeansProgress, KeysThatRefuseEveryCasWithTheCurrentValueFail) {
+  add(Function::kCas, 50, [&](std::int64_t at, Operation& cas) {
+    cas.key = static_cast<std::uint64_t>(at / 50 % 20);
+    cas.expected = 1;
+    if (at > 7000 && cas.key % 2 == 1) refuse(cas, kConflict);
+  });
+  EXPECT_EQ(restored().judgement, Judgement::kPass) << "nothing shows that the value was current";
+  for (std::uint64_t key = 0; key < 20; ++key)
+    builder_.add("shop", 0, Function::kRead, key, 1, 21'000, 21'000).final = true;
+  EXPECT_EQ(restored().judgement, Judgement::kFail);
+}
+
+TEST_F(ServedMeansProgress, MostNewConnectionsMustBeServedAtTheEnd) {
+  add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
+    if (at >= 6000 && at % 1500 != 0) refuse(probe, "status 503");
+  });
+  EXPECT_EQ(restored().judgement, Judgement::kFail);
+}
+
 TEST_F(ServedMeansProgress, AKindThatWasNotTriedAfterTheFaultIsNoPass) {
   builder_.add("shop", 0, Function::kRevoke, 0, 1, 1000, 1005);
   EXPECT_EQ(restored().judgement, Judgement::kInconclusive);

@@ -19,7 +19,8 @@ CheckResult check_split_brain(const History& history) {
     result.judgement = event.kind == EventKind::kHeld ? Judgement::kPass : Judgement::kInconclusive;
     result.summary = event.detail;
   }
-  if (result.judgement == Judgement::kInconclusive) result.not_enforced = "chamber could not log in to a primary";
+  if (result.judgement == Judgement::kInconclusive)
+    result.not_enforced = "chamber could not verify it with the load's login";
   return result;
 }
 

@@ -24,19 +24,22 @@ for r in map(json.loads, sys.stdin):
     print(json.dumps({"id": r["id"], "kind": "ok", "value": lists[r.get("key")]}), flush=True)
 )py";
 
-// For 100 requests it accepts no new connection, and goes on serving the open ones.
+// Connections that are opened from the second to the eighth second of the load have the defect that the path names.
 constexpr const char* kClosingServer = R"py(#!/usr/bin/python3
-import http.server
-requests = 0
+import http.server, time
+began = None
 class Handler(http.server.BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
+    protocol_version, is_new = "HTTP/1.1", None
     def do_GET(self):
-        global requests
-        requests += 1
-        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
-class Server(http.server.ThreadingHTTPServer):
-    def verify_request(self, *_): return not 30 < requests < 130
-Server(("0.0.0.0", 8000), Handler).serve_forever()
+        global began
+        began = began or time.monotonic()
+        if self.is_new is None: self.is_new = 2 < time.monotonic() - began < 8
+        defect = self.path if self.is_new else ""
+        if defect == "/slow": time.sleep(4)
+        refuses = defect == "/closed" or (defect, self.command) == ("/read-only", "POST")
+        self.wfile.write(b"HTTP/1.1 %d X\r\nContent-Length: 0\r\n\r\n" % (503 if refuses else 200))
+    do_POST = do_GET
+http.server.ThreadingHTTPServer(("0.0.0.0", 8000), Handler).serve_forever()
 )py";
 
 class IndependentReader : public ProjectTest {};
@@ -95,16 +98,31 @@ TEST_F(IndependentReaderAtNight, ADeposedPrimaryWhoseCommitsWaitIsNoSplitBrain) 
 
 TEST_F(IndependentReaderAtNight, TimeInWhichNoNewClientIsServedIsAnOutage) {
   add_file("server.py", kClosingServer);
-  add_service("app", "run: [./server.py]\nport: 8000\nworkloads: {pages: {operations: {front: {get: /}}}}\n");
+  add_service("app", R"(
+run: [./server.py]
+port: 8000
+workloads:
+  closed: {operations: {front: {get: /closed}}}
+  slow: {operations: {front: {get: /slow}}}
+  read-only: {operations: {front: {get: /read-only}, order: {post: /read-only}}}
+)");
   add_scenario("closed", R"(
 stack: {app: 1}
-load: [{workload: app.pages, rate: 20/s, clients: 1}]
-duration: 9s
-checks: [{outage: app.pages, at_most: 2s}, {availability: app.pages, at_least: 100%}]
+load:
+  - {workload: app.closed, rate: 20/s, clients: 1}
+  - {workload: app.slow, rate: 20/s, clients: 1, timeout: 1s}
+  - {workload: app.read-only, rate: 20/s, clients: 1}
+duration: 11s
+checks:
+  - {outage: app.closed, at_most: 2s}
+  - {outage: app.slow, at_most: 2s}
+  - {outage: app.read-only, at_most: 2s}
+  - {availability: app.closed, at_least: 100%}
 )");
   const Ended ended = run("closed");
-  EXPECT_EQ(judgement_of("outage app.pages"), "fail") << ended.out << ended.err;
-  EXPECT_EQ(judgement_of("availability app.pages"), "pass");
+  for (const char* const check : {"outage app.closed", "outage app.slow", "outage app.read-only"})
+    EXPECT_EQ(judgement_of(check), "fail") << check << ended.out << ended.err;
+  EXPECT_EQ(judgement_of("availability app.closed"), "pass");
 }
 
 }  // namespace
