@@ -77,7 +77,7 @@ name: chaos
 about: The platform survives.
 extends: parts/chaos
 faults: [{at: 2s, do: kill, target: objectstore.one, for: 3s}]
-duration: 20s
+duration: 26s
 )";
   ASSERT_NO_FATAL_FAILURE(simulate_plan(language::make_plan(
       {.file = "chaos.yaml", .text = text, .scenarios = {"scenarios"}}, language::standard_vocabulary())));

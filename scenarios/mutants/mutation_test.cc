@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <set>
+#include <utility>
 
 #include "scenarios/mutants/test_runs.h"
 #include "scenarios/mutants/workload_model.h"
@@ -81,15 +82,17 @@ TEST(Mutation, ListsAFaultThatIsShorterThanTheOutageLimit) {
 }
 
 TEST(Mutation, EveryBuiltInFaultOutlastsItsOutageLimit) {
+  const language::Reader reader(language::standard_vocabulary());
   std::set<std::string> too_short;
   for (const auto& file : std::filesystem::recursive_directory_iterator("scenarios")) {
     // The times of a known defect are those that reproduce it.
     const std::string family = file.path().parent_path().filename();
     if (file.path().extension() != ".yaml" || family == "parts" || family == "defects") continue;
-    const language::Plan plan = shipped_plan(family + "/" + file.path().stem().string()).value();
+    language::Plan plan = language::make_plan({.file = file.path()}, reader).value();
     if (plan.faults.empty()) continue;
+    const std::vector<language::LoadEntry> loads = std::exchange(plan.load, {});  // only the budgets are needed
     const HealthyRun run = simulate(plan).value();
-    for (const language::LoadEntry& load : plan.load) {
+    for (const language::LoadEntry& load : loads) {
       if (*load.workload == "vault.each_node") continue;  // it asks the lost node on purpose
       const std::vector<Mutator> mutators = service_mutators(run, load).value();
       for (const Mutator& mutator : mutators) {

@@ -37,6 +37,7 @@ class WholePeriod : public SimulatedRunTest {
       return one.function == Function::kAppend && one.start >= at(at_s);
     });
     lost.value = 1'000'000 + std::ssize(history_.operations);
+    lost.process += 1000;
     history_.operations.push_back(lost);
   }
 
@@ -93,6 +94,19 @@ TEST_F(WholePeriod, AsynchronousReplicationExcusesOnlyTheLossInAFailover) {
   EXPECT_THAT(result_of("no_lost_acks postgres.append").summary, testing::StartsWith("would fail"));
   EXPECT_EQ(judge().overall, Judgement::kPass);
   lose_append(30);
+  EXPECT_EQ(result_of("no_lost_acks postgres.append").judgement, Judgement::kFail);
+}
+
+TEST_F(WholePeriod, AsynchronousReplicationDoesNotExcuseTheLossOfOldRows) {
+  simulate_plan(
+      shipped_plan("failover/postgres-primary-host-lost",
+                   {"stack.postgres.replication=asynchronous", "checks=[{outage: postgres.append, at_most: 20s}]",
+                    "faults=[{at: 20s, do: kill, target: postgres.primary, for: 5s}]"}));
+  edit(20, 1000, [](Operation& read) {
+    if (read.payload_size == 0) return;
+    ++read.payload_begin;
+    --read.payload_size;
+  });
   EXPECT_EQ(result_of("no_lost_acks postgres.append").judgement, Judgement::kFail);
 }
 

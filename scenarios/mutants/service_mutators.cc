@@ -258,7 +258,7 @@ Result<std::vector<Mutator>> failover_mutators(const HealthyRun& run) {
     const std::vector<const FaultEntry*> faults = failovers_of(run.plan, role);
     if (faults.empty()) {
       const auto aims_at_it = [&](const FaultEntry& fault) { return fault.target && **fault.target == role; };
-      if (std::ranges::any_of(run.plan.faults, aims_at_it))
+      if (run.plan.stack.nodes(component_named_by(role)) > 1 && std::ranges::any_of(run.plan.faults, aims_at_it))
         mutators.push_back(not_applied(
             "no failover", role,
             "the scenario does not require the role to move; if it must, add {roles_changed: " + role + "}"));

@@ -57,7 +57,13 @@ Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
 CheckResult enforce_between_faults(const Check& check, const History& history, CheckResult excused) {
   constexpr Duration kSettling = std::chrono::seconds(5);
   if (excused.judgement != Judgement::kFail) return excused;
-  CheckResult between = check_outside(history, disturbed_periods(history, kSettling), check.run);
+  const std::vector<Window> periods = disturbed_periods(history, kSettling);
+  // A failover loses only what the standbys lacked. Without fsync, a power loss can lose data of any age.
+  constexpr Duration kReplicationLag = std::chrono::seconds(10);
+  const bool loses_power =
+      std::ranges::any_of(fault_windows(history), [](const Window& fault) { return is_of_kind(fault, "lose_power"); });
+  const Instant safe_before = periods.empty() || loses_power ? Instant::min() : periods.front().from - kReplicationLag;
+  CheckResult between = check_outside(history, periods, check.run, safe_before);
   if (between.judgement != Judgement::kFail) return excused;
   between.evidence.push_back(excused.not_enforced + ", but that does not explain a violation away from the faults");
   return between;

@@ -18,13 +18,14 @@ void forget(History& history, const std::function<bool(const Operation&)>& match
   }
 }
 
-History part_between(History history, const Window* earlier, const Window* later) {
+History part_between(History history, const Window* earlier, const Window* later, Instant safe_before) {
   if (later != nullptr) {
     std::erase_if(history.operations, [&](const Operation& operation) { return operation.start >= later->from; });
     forget(history, [&](const Operation& operation) { return operation.end >= later->from; });
   }
   if (earlier == nullptr) return history;
-  forget(history, [&](const Operation& operation) { return operation.start <= earlier->to; });
+  forget(history,
+         [&](const Operation& operation) { return operation.start <= earlier->to && operation.end >= safe_before; });
   // Vault compares versions, and after a rollback a version that a client knows can belong to another value.
   for (Operation& operation : history.operations) {
     if (operation.function != Function::kCas) continue;
@@ -37,18 +38,18 @@ History part_between(History history, const Window* earlier, const Window* later
 }  // namespace
 
 CheckResult check_outside(const History& history, const std::vector<Window>& periods,
-                          const std::function<CheckResult(const History&)>& check) {
+                          const std::function<CheckResult(const History&)>& check, Instant safe_before) {
   if (periods.empty()) return check(history);
   const Window* earlier = nullptr;
   for (const Window& later : periods) {
-    CheckResult result = check(part_between(history, earlier, &later));
+    CheckResult result = check(part_between(history, earlier, &later, safe_before));
     if (result.judgement == Judgement::kFail) {
       result.summary = fmt::format("before {}: {}", later.what, result.summary);
       return result;
     }
     earlier = &later;
   }
-  CheckResult result = check(part_between(history, earlier, nullptr));
+  CheckResult result = check(part_between(history, earlier, nullptr, safe_before));
   result.summary = fmt::format("after {}: {}", periods.back().what, result.summary);
   return result;
 }

@@ -12,9 +12,11 @@
 namespace chamber {
 
 // Runs the check on the history before, between and after the periods, which are sorted. In each part, a write from
-// before it may or may not have survived. The result is that of the first part that fails, or else of the last.
+// before it may or may not have survived, unless it ended before `safe_before`. The result is that of the first part
+// that fails, or else of the last.
 [[nodiscard]] CheckResult check_outside(const History& history, const std::vector<Window>& periods,
-                                        const std::function<CheckResult(const History&)>& check);
+                                        const std::function<CheckResult(const History&)>& check,
+                                        Instant safe_before = Instant::min());
 
 // check_outside() the faults of this kind.
 [[nodiscard]] CheckResult check_around_rollback(const History& history, const std::string& fault_kind,

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/check/evidence.h"
+#include "harness/check/exemptions.h"
 
 namespace chamber {
 namespace {
@@ -52,7 +53,9 @@ std::vector<Window> proven_stretches(const History& history) {
 class RoundJudge {
  public:
   RoundJudge(const History& history, const PassesOptions& options)
-      : history_(history), when_(options.when), faults_(fault_windows(history)) {
+      : history_(history),
+        when_(options.when),
+        faults_(options.when == When::kNoFault ? disturbing_faults(history) : fault_windows(history)) {
     for (Window& fault : faults_) fault.to += kRecoveryMargin;
     const std::string subject = std::string(kTestRoundNote) + options.test;
     for (const Event& event : history.events) {
