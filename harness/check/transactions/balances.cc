@@ -47,6 +47,7 @@ class BalanceAudit {
         return std::move(result_);
       }
     }
+    if (!options_.every_read && !reads.empty()) reads.erase(reads.begin(), reads.end() - 1);
     Meter meter(options_.limits);
     for (const Operation* read : reads) {
       if (meter.in_time()) judge_read(*read);
@@ -121,6 +122,7 @@ class BalanceAudit {
       return reject(read, optional.size());
     if (subset.is == MoveSubset::Is::kUndecided) return;
     ++explained_;
+    if (read.final) could_hide_loss_ = could_hide_loss(moves, change);
     last_good_ = &read;
     for (std::size_t i = 0; i < optional.size(); ++i) {
       Transfer& transfer = *optional[i];
@@ -145,6 +147,21 @@ class BalanceAudit {
       if (!credits_[i].reach(least[i], most[i])) return false;
     }
     return true;
+  }
+
+  // Whether the read would also be explained without an acknowledged transfer. A sample of them is tried.
+  [[nodiscard]] bool could_hide_loss(const std::vector<MoneyMove>& moves,
+                                     const std::vector<std::int64_t>& change) const {
+    constexpr std::size_t kSample = 20;
+    for (std::size_t i = 0; i < transfers_.size(); i += 1 + transfers_.size() / kSample) {
+      if (transfers_[i].is_unknown) continue;
+      const MoneyMove& lost = transfers_[i].move;
+      std::vector<std::int64_t> needed = change;
+      needed[lost.from] -= lost.amount;
+      needed[lost.to] += lost.amount;
+      if (find_moves(moves, needed, kStepsOfRead).is != MoveSubset::Is::kImpossible) return true;
+    }
+    return false;
   }
 
   // Among many moves, others can almost always stand in for one, so it is not worth a search.
@@ -189,6 +206,8 @@ class BalanceAudit {
       if (explained_ < reads)
         result_.summary += fmt::format("; the others are not verified, because the search gave up at {}",
                                        gave_up.empty() ? "its step limit" : gave_up);
+      if (could_hide_loss_)
+        result_.summary += "; but the unknown transfers could hide a lost one, which more `accounts` make less likely";
       if (gave_up.empty() && !seen_too_little(explained_, reads)) result_.judgement = Judgement::kPass;
     }
   }
@@ -204,6 +223,7 @@ class BalanceAudit {
   const Operation* last_good_ = nullptr;
   std::uint64_t explained_ = 0;
   std::uint64_t wrong_ = 0;
+  bool could_hide_loss_ = false;
   CheckResult result_;
 };
 

@@ -16,7 +16,7 @@ namespace chamber {
 struct BalancesOptions {
   std::string workload = {};
   std::vector<std::int64_t> opening = {};
-  bool every_read = false;  // false: only the final reads
+  bool every_read = false;  // false: only the last final read
   Limits limits = {};
 };
 

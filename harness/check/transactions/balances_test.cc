@@ -85,6 +85,17 @@ TEST_F(BalancesTest, AnUnknownTransferExplainsOnlyOneChange) {
   }
 }
 
+TEST_F(BalancesTest, SaysWhenUnknownTransfersCouldHideALoss) {
+  transfer({0, 1, 5}, 0, 1);
+  transfer({0, 2, 5}, 2, 3, Outcome::kUnknown);
+  look({100, 100, 100}, 50).final = true;
+  look({95, 105, 100}, 100).final = true;
+  EXPECT_EQ(judge(false).judgement, Judgement::kPass) << "the last final read counts";
+  EXPECT_THAT(judge(false).summary, testing::Not(testing::HasSubstr("could hide")));
+  transfer({2, 1, 5}, 4, 5, Outcome::kUnknown);
+  EXPECT_THAT(judge(false).summary, testing::HasSubstr("could hide a lost one"));
+}
+
 TEST_F(BalancesTest, ACorrectBankPassesWithFewAndWithManyUnknownTransfers) {
   Random random(1);
   for (const std::size_t accounts : {2, 4, 8, 50}) {
