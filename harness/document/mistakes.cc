@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "harness/base/utf8.h"
+#include "harness/document/text_check.h"
 
 namespace chamber::document {
 namespace {
@@ -38,6 +39,8 @@ std::size_t distance(std::string_view a, std::string_view b) {
 
 void Mistakes::add(const Source& where, std::string what) {
   if (found_.size() < kKept) {
+    // A quoted value would look right.
+    if (const auto space = find_unicode_space(what)) what += "; " + space->what;
     found_.push_back({where, std::move(what)});
   } else {
     ++left_out_;

@@ -173,5 +173,11 @@ TEST(Parse, BooleansHaveThreeSpellings) {
   for (const char* text : {"tRUE", "yes", "'True'"}) EXPECT_EQ(flag().read(tree(text), mistakes), std::nullopt);
 }
 
+TEST(Parse, AnErrorNamesAnInvisibleSpaceInItsValue) {
+  Mistakes mistakes;
+  EXPECT_EQ(flag().read(tree("true\u00a0"), mistakes), std::nullopt);
+  EXPECT_NE(mistakes.error().message().find("U+00A0"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace chamber::document
