@@ -117,7 +117,9 @@ class FakePods final : public Pods, public Hosts {
     cordoned_ = effective;
     return {};
   }
+  bool uncordons = true;
   Result<void> uncordon(const std::string&) override {
+    if (!uncordons) return fail(ErrorKind::kTimeout, "it stays cordoned");
     cordoned_ = false;
     return {};
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/disk/damaged_pages.h"
 
@@ -61,7 +62,7 @@ class DiskFault final : public Fault {
       left_ += seen.left;
     }
     for (std::size_t i = 0; i < ran_before_.size(); ++i) {
-      CHAMBER_CHECK(start_again(substrate_, request_.targets[i], ran_before_[i]));
+      CHAMBER_CHECK(as_start_failure(start_again(substrate_, request_.targets[i], ran_before_[i])));
     }
     return {};
   }

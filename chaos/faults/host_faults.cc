@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 
 namespace chamber {
@@ -31,7 +32,7 @@ class HostFault : public Fault {
       Result<void> outcome = done;
       hurt_.resize(i);
       if (const auto undone = undo(); !undone) outcome = std::move(outcome).context(undone.error().message());
-      return outcome;
+      return as_start_failure(std::move(outcome));
     }
     return {};
   }

@@ -6,6 +6,7 @@
 #include <thread>
 #include <vector>
 
+#include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
 
@@ -65,7 +66,9 @@ class MemoryFault final : public Fault {
     taking_ = {};
     for (const std::string& node : request_.targets) {
       CHAMBER_CHECK(memories().free(node));
-      CHAMBER_CHECK(start_again(substrate_, node, before_[node].running));
+    }
+    for (const std::string& node : request_.targets) {
+      CHAMBER_CHECK(as_start_failure(start_again(substrate_, node, before_[node].running)));
     }
     return {};
   }

@@ -5,6 +5,7 @@
 
 #include "chaos/faults/host_faults.h"
 #include "chaos/faults/host_link_faults.h"
+#include "chaos/faults/start_failure.h"
 
 namespace chamber {
 namespace {
@@ -77,7 +78,7 @@ class PodFault : public Fault {
       if (started) started = start_again(substrate_, pod.node, pod.ran);
       if (outcome) outcome = std::move(started);
     }
-    return outcome;
+    return as_start_failure(std::move(outcome));
   }
   [[nodiscard]] const FaultRequest& request() const { return request_; }
   [[nodiscard]] Substrate& substrate() const { return substrate_; }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/cell/program_names.h"
 
@@ -44,9 +45,9 @@ class ProcessFault : public Fault {
     Result<void> all;
     for (std::size_t i = 0; i < ran_before_.size(); ++i) {
       Result<void> started = start_again(substrate_, request_.targets[i], ran_before_[i]);
-      if (all) all = std::move(started);
+      if (all || (!started && started.error().kind() == ErrorKind::kHarness)) all = std::move(started);
     }
-    return all;
+    return as_start_failure(std::move(all));
   }
 
   [[nodiscard]] const std::vector<std::vector<std::string>>& ran_before() const { return ran_before_; }

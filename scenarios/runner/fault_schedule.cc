@@ -8,6 +8,7 @@
 #include "chaos/faults/disk_faults.h"
 #include "chaos/faults/memory_fault.h"
 #include "chaos/faults/name_fault.h"
+#include "chaos/faults/start_failure.h"
 #include "chaos/faults/upgrade.h"
 #include "chaos/target.h"
 #include "harness/base/eventually.h"
@@ -443,7 +444,8 @@ void FaultSchedule::found(const language::FaultEntry& entry, const std::string& 
 Result<std::string> FaultSchedule::undo(Fault& fault) {
   const Result<void> undone = fault.undo();
   const std::vector<std::string> nodes = fault.restarted();
-  if (!undone && (nodes.empty() || !is_of_servers(undone.error()))) return tl::unexpected(undone.error());
+  if (!undone && (!is_start_failure(undone.error()) || !is_of_servers(undone.error())))
+    return tl::unexpected(undone.error());
   // A server that has not started yet still gets its time to recover.
   if (!undone) recorder_.event(EventKind::kNote, "undoing " + fault.describe(), undone.error().message());
   // All at once: one whose quorum is down with it can't do its work before the others do.

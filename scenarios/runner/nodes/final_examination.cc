@@ -11,6 +11,7 @@ namespace {
 
 std::string health_subject(const NodeHealth& health) {
   if (health.state == NodeHealth::State::kHealthy) return std::string(kHealthyNode) + health.node;
+  if (health.state == NodeHealth::State::kRemoved) return "removed node " + health.node;
   return std::string(health.state == NodeHealth::State::kUnknown ? kUnexaminedNode : kUnhealthyNode) + health.node;
 }
 

@@ -15,6 +15,7 @@ class ScriptedComponent final : public Component {
   [[nodiscard]] EngineInfo engine() const override { return {}; }
   Result<std::vector<NodeSpec>> nodes() override { return std::vector<NodeSpec>(); }
   void plan(TaskGraph&) override {}
+  Duration healing_time() override { return {}; }
   Result<void> recover(const std::string& node, const TaskContext&) override {
     return fail(ErrorKind::kTimeout, "{} cannot rejoin", node);
   }
@@ -48,6 +49,17 @@ class Examination : public testing::Test {
   ScriptedComponent& component() { return *platform_->find<ScriptedComponent>(); }
   NodeHealth first_node(const ExaminationOptions& options = {}) {
     return examine_nodes(substrate_, platform_->components(), options).value().at(0);
+  }
+  Result<RunOutcome> run_with(const std::string& kind) {
+    language::Plan plan;
+    language::FaultEntry& fault = plan.faults.emplace_back();
+    fault.kind.value = kind;
+    fault.target = {"vault.all", {}};
+    const std::filesystem::path folder = testing::TempDir() + "chamber-examination-" + random_hex(8);
+    std::filesystem::create_directories(folder);
+    auto outcome = run_plan({plan, *platform_, folder / "history.bin", {}, [](const auto&, const auto&) {}});
+    std::filesystem::remove_all(folder);
+    return outcome;
   }
 
   static constexpr Duration kAmple = std::chrono::minutes(1);
@@ -105,18 +117,21 @@ TEST_F(Examination, TellsARestartLoopFromOneThatHasEnded) {
 
 TEST_F(Examination, AServerThatKubernetesCannotStartFailsTheRunWithAVerdict) {
   substrate_.never_starts = "vault-0";
-  language::Plan plan;
-  language::FaultEntry& kill = plan.faults.emplace_back();
-  kill.kind.value = "kill";
-  kill.target = {"vault.all", {}};
-  const std::filesystem::path folder = testing::TempDir() + "chamber-examination-" + random_hex(8);
-  std::filesystem::create_directories(folder);
-  const auto outcome = run_plan({plan, *platform_, folder / "history.bin", {}, [](const auto&, const auto&) {}});
-  std::filesystem::remove_all(folder);
+  const auto outcome = run_with("kill");
   ASSERT_TRUE(outcome) << outcome.error().message();
   EXPECT_EQ(outcome->verdict.overall, Judgement::kFail);
   EXPECT_THAT(outcome->verdict.results,
               testing::Contains(testing::Field(&CheckResult::summary, testing::StartsWith("1 of 2 nodes unhealthy"))));
+}
+
+TEST_F(Examination, AFaultThatStaysInPlaceIsNotTakenForASlowStart) {
+  substrate_.fake_pods().uncordons = false;
+  const auto outcome = run_with("drain");
+  ASSERT_TRUE(outcome) << outcome.error().message();
+  const auto proved = std::ranges::find(outcome->verdict.results, "faults proved", &CheckResult::check);
+  ASSERT_NE(proved, outcome->verdict.results.end());
+  EXPECT_EQ(proved->judgement, Judgement::kInconclusive);
+  EXPECT_THAT(proved->evidence, testing::Contains(testing::HasSubstr("it stays cordoned")));
 }
 
 }  // namespace
