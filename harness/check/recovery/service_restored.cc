@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "harness/check/exemptions.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/windows.h"
 
@@ -49,7 +50,8 @@ class Restoration {
   [[nodiscard]] Instant last_fault_removed() const {
     Instant last = load_.front()->intended;
     for (const Event& event : history_.events) {
-      if (event.kind == EventKind::kFaultStart || event.kind == EventKind::kFaultUndo) last = std::max(last, event.at);
+      if (event.kind != EventKind::kFaultStart && event.kind != EventKind::kFaultUndo) continue;
+      if (!only_observes(history_, event.subject)) last = std::max(last, event.at);
     }
     return last;
   }
