@@ -143,5 +143,25 @@ TEST_F(ChangeCommand, RefusesAChangedCommand) {
   EXPECT_THAT(ended.err, HasSubstr("differ in a `run` source"));
 }
 
+TEST_F(ChangeCommand, AnEditInsideAGeneratedValueIsAChange) {
+  const auto put_secret = [&](const std::string& value) {
+    put("chart/templates/made.yaml",
+        "{apiVersion: v1, kind: Secret, metadata: {name: made}, data: {a: {{ " + value + " | b64enc | quote }} }}");
+  };
+  const std::map<std::string, std::string> edits{
+      {R"((genCA "vault" 365).Cert)", R"((genCA "other" 1).Cert)"},
+      {R"(htpasswd "u" "old")", R"(htpasswd "u" "new")"},
+      {R"("0123456789abcdef")", "randAlphaNum 16"},
+      {R"(randAlphaNum 16 | print "v1")", R"(randAlphaNum 16 | print "v2")"}};
+  for (const auto& [before, after] : edits) {
+    put_secret(before);
+    commit();
+    put_secret(after);
+    EXPECT_THAT(differences("HEAD"),
+                testing::UnorderedElementsAre(testing::EndsWith("/made"), testing::EndsWith("/login")))
+        << after;
+  }
+}
+
 }  // namespace
 }  // namespace chamber::test

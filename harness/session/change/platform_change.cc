@@ -6,6 +6,7 @@
 #include <set>
 
 #include "fixtures/kind/cluster/install_plan.h"
+#include "fixtures/kubernetes/prepare/fields.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/registry/registry.h"
 #include "harness/document/yaml_name.h"
@@ -113,6 +114,63 @@ std::vector<Clue> untested_differences(const RenderedUpgrade& old, const Rendere
   return untested;
 }
 
+// The templates and values that the sources name, without comment lines.
+nlohmann::json templates_and_values(const PlatformFile& platform) {
+  namespace rendering = kubernetes::rendering;
+  nlohmann::json inputs = nlohmann::json::array();
+  const auto add = [&](const std::string& name) {
+    const fs::path path = folder_of(platform) / name;
+    for (const fs::path& file : rendering::files_below(path).value_or(std::vector{path})) {
+      if (file != path && !document::is_yaml_name(file) && file.extension() != ".tpl") continue;
+      for (const std::string& line : rendering::split(rendering::text_for_search(file), '\n')) {
+        const std::size_t first = line.find_first_not_of(" \r");
+        if (first != std::string::npos && line[first] != '#') inputs.push_back(line.substr(0, line.find('\r')));
+      }
+    }
+  };
+  for (const auto& source : platform.sources) {
+    add(source->what);
+    inputs.push_back({source->version, source->set, source->values});
+    for (const nlohmann::json& values : source->values) {
+      if (values.is_string()) add(values.get<std::string>());
+    }
+  }
+  return inputs;
+}
+
+// An edit may be hidden inside a generated value, such as the names of a certificate. If it shows nowhere else, the
+// generated values count as changed. Returns a warning for each object that has one.
+std::vector<Clue> keep_or_renew_generated(RenderedUpgrade& next, const RenderedUpgrade& twin,
+                                          const RenderedUpgrade& old, const Revision& installed, bool inputs_differ) {
+  std::set<std::string> generated;  // by the sources; the values that chamber fills in always stay
+  for (const kubernetes::Edit& edit : kubernetes::edits_between(twin.written, next.written)) {
+    if (inputs_differ && edit.differs) generated.insert(edit.describe());
+  }
+  Revision kept = next.prepared.sources;
+  kubernetes::keep_generated_values(kept, twin.prepared.sources, installed);
+  kubernetes::keep_generated_values(next.written, twin.written, old.written);
+  const bool renews = inputs_differ && std::ranges::none_of(kubernetes::edits_between(old.written, next.written),
+                                                            &kubernetes::Edit::differs);
+  std::vector<Clue> warnings;
+  std::vector<nlohmann::json> renewed;
+  for (const kubernetes::Edit& edit : kubernetes::edits_between(kept, next.prepared.sources)) {
+    if (!generated.contains(edit.describe())) continue;
+    if (renews) renewed.push_back(edit.object);
+    warnings.push_back({fmt::format("the generated values of {} {} cannot be compared, and {}",
+                                    kubernetes::fields::text(edit.object, "/kind"),
+                                    kubernetes::fields::text(edit.object, "/metadata/name"),
+                                    renews ? "count as changed" : "stay as installed"),
+                        edit.origin});
+  }
+  for (std::size_t source = 0; source < kept.size(); ++source) {
+    for (std::size_t i = 0; i < kept[source].manifests.size(); ++i) {
+      nlohmann::json& object = next.prepared.sources[source].manifests[i].object;
+      if (std::count(renewed.begin(), renewed.end(), object) == 0) object = kept[source].manifests[i].object;
+    }
+  }
+  return warnings;
+}
+
 Result<void> compare(const PlatformFile& next_platform, const servers::Surroundings& surroundings,
                      PlatformChange& change) {
   const std::string& old_name = change.steps.back.to;
@@ -129,8 +187,8 @@ Result<void> compare(const PlatformFile& next_platform, const servers::Surroundi
   for (kubernetes::RenderedSource& source : change.installed.sources) source.has_own_installer = !source.is_rendered;
   const Revision& installed = change.installed.sources;
   kubernetes::keep_generated_values(old.prepared.sources, installed, installed);
-  kubernetes::keep_generated_values(next.prepared.sources, twin.prepared.sources, installed);
-  kubernetes::keep_generated_values(next.written, twin.written, old.written);
+  const std::vector<Clue> generated = keep_or_renew_generated(
+      next, twin, old, installed, templates_and_values(change.platform) != templates_and_values(next_platform));
   change.steps.forward.edits = kubernetes::edits_between(installed, next.prepared.sources);
   change.steps.back.edits = kubernetes::edits_between(next.prepared.sources, old.prepared.sources);
   for (const kubernetes::Edit& edit : kubernetes::edits_between(old.prepared.sources, next.prepared.sources)) {
@@ -148,6 +206,7 @@ Result<void> compare(const PlatformFile& next_platform, const servers::Surroundi
   add_new(change.installed.changes, next.prepared.changes);
   add_new(change.installed.problems, next.prepared.problems);
   add_new(change.installed.problems, change.untested);
+  add_new(change.installed.problems, generated);
   return {};
 }
 
