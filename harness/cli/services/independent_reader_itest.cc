@@ -35,7 +35,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         began = began or time.monotonic()
         if self.is_new is None: self.is_new = 2 < time.monotonic() - began < 8
         defect = self.path if self.is_new else ""
-        if defect == "/slow": time.sleep(4)
+        if defect == "/slow": time.sleep(4)  # // house: the delay is the defect
         refuses = defect == "/closed" or (defect, self.command) == ("/read-only", "POST")
         self.wfile.write(b"HTTP/1.1 %d X\r\nContent-Length: 0\r\n\r\n" % (503 if refuses else 200))
     do_POST = do_GET
