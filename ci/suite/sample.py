@@ -13,7 +13,7 @@ from .results import Result
 from .scenarios import Scenario
 
 # Allowances for a cell's bring-up, checks and removal, and for the removal of a run that the limit interrupts.
-CELL_SECONDS = {"local": 25, "kind": 90}
+CELL_SECONDS = {"local": 25, "kind": 110}
 STOP_SECONDS = 10
 
 
