@@ -10,10 +10,15 @@
 namespace chamber {
 
 inline constexpr std::string_view kNotBegun = "not begun";
+// A client took the operation, but no connection of its pool became free in time, so nothing was sent. The outcome is
+// kFail, and the wait lasted from the operation's start to its end.
+inline constexpr std::string_view kPoolExhausted = "pool exhausted";
 
-// Whether a client asked for it.
+// False if it only waited inside chamber.
 [[nodiscard]] inline bool has_begun(const History& history, const Operation& operation) {
-  return operation.outcome != Outcome::kFail || history.name(operation.error) != kNotBegun;
+  if (operation.outcome != Outcome::kFail) return true;
+  const std::string_view error = history.name(operation.error);
+  return error != kNotBegun && error != kPoolExhausted;
 }
 
 }  // namespace chamber
