@@ -110,9 +110,8 @@ def landing_parts() -> Iterator[Part]:
         Scenario("failover/vault-leader-killed", system="broken")))
     yield Part("tidy-changed", "clang-tidy of the files that changed since ci/tidy-baseline", (PACKAGES,),
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
-    # Seed 8 meets the known false pass in ci/buggy_store/README.md by chance. It runs at night.
     yield Part("buggy-store-short", "one run of stores with seeded bugs", WITH_SERVERS,
-               (Command(f'python3 -m ci.buggy_store {CHAMBER} 1-7 9-30 --short --out "$RESULTS/buggy-store-short"'),))
+               (Command(f'python3 -m ci.buggy_store {CHAMBER} 1-30 --short --out "$RESULTS/buggy-store-short"'),))
     # It has no latency limit, which two cores could miss beside a control plane.
     yield Part("kind-landing", "one scenario on Kubernetes", WITH_CLUSTER, (Scenario("failover/vault-leader-isolated", "kind"),))
 

@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "harness/base/log.h"
+#include "harness/history/probe_reads.h"
 
 namespace chamber::load {
 
@@ -45,13 +46,21 @@ void Probes::probe(std::unique_ptr<Client> client, const Invocation& request) {
   OwnConnections connections(OwnConnections::Of::kProbe);
   const OwnConnections::Use use(connections);
   ++open_;
-  const Recorder::Ticket ticket = recorder_->begin(
-      {.workload = recorder_->name(workload_.name()), .function = Function::kConnect, .process = numbers_.next()});
+  const Recorder::Ticket ticket = recorder_->begin({.workload = recorder_->name(workload_.name()),
+                                                    .function = Function::kConnect,
+                                                    .process = numbers_.next(),
+                                                    .key = request.key});
   const Reply reply = client->run(request, Deadline::in(options_.timeout));
   const bool was_served = is_served(reply.outcome, reply.error);
-  const Instant end = recorder_->end(ticket, {.outcome = was_served ? Outcome::kOk : Outcome::kFail,
-                                              .error = recorder_->name(was_served ? "" : reply.error),
-                                              .node = recorder_->name(reply.node)});
+  Completion completion{.outcome = was_served ? Outcome::kOk : Outcome::kFail,
+                        .error = recorder_->name(was_served ? "" : reply.error),
+                        .node = recorder_->name(reply.node)};
+  if (reply.outcome == Outcome::kOk && reply.label == kProbeRead) {
+    completion.value = reply.value;
+    completion.payload = reply.payload;
+    completion.label = recorder_->name(kProbeRead);
+  }
+  const Instant end = recorder_->end(ticket, completion);
   if (!was_served) last_failure_ = end;
   has_failed_ = !was_served;
   --open_;

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "harness/base/test_deadline.h"
+#include "harness/history/probe_reads.h"
 #include "harness/history/reader.h"
 #include "harness/history/test_files.h"
 #include "harness/history/text/jsonl.h"
@@ -37,8 +38,10 @@ class NewConnections : public testing::Test {
   ProcessNumbers numbers_;
   std::unique_ptr<http::Server> server_ = http::Server::start(welcome).value();
   http::Client http_{{.port = server_->port()}};
+  std::string label_ = "front";
   ScriptedWorkload workload_{[this](const Invocation&, Deadline deadline) {
-    return Reply{.outcome = http_.call({}, deadline) ? Outcome::kOk : Outcome::kFail, .label = "front"};
+    return Reply{
+        .outcome = http_.call({}, deadline) ? Outcome::kOk : Outcome::kFail, .payload = {7, 8}, .label = label_};
   }};
   std::unique_ptr<Client> client_ = workload_.client(0).value();
   Session session_{recorder_.get(), workload_.name(), numbers_};
@@ -68,8 +71,23 @@ TEST_F(NewConnections, EachProbeConnectsAndIsKeptApartFromTheLoadInEveryFormat) 
   for (const History& one : {history, import_jsonl(lines, "lines").value(), load_history(folder_ / "copy").value()}) {
     EXPECT_TRUE(one.complete);
     EXPECT_EQ(one.probes.size(), http_.connections_opened() - 1);
-    ASSERT_EQ(one.operations.size(), 2U);
+    ASSERT_EQ(with_probe_reads(one).operations.size(), 2U);
     EXPECT_EQ(one.name(one.operations.back().label), "front");
+  }
+}
+
+TEST_F(NewConnections, WhatAProbeReadIsKeptInEveryFormat) {
+  label_ = kProbeRead;
+  probe_until([this] { return http_.connections_opened() > 1; });
+  const History history = recorded();
+  std::stringstream lines;
+  ASSERT_TRUE(export_jsonl(history, lines));
+  ASSERT_TRUE(save_history(history, folder_ / "copy"));
+  for (const History& one : {history, import_jsonl(lines, "lines").value(), load_history(folder_ / "copy").value()}) {
+    EXPECT_TRUE(one.operations.empty());
+    const History reads = with_probe_reads(one);
+    ASSERT_EQ(reads.operations.size(), http_.connections_opened());
+    EXPECT_EQ(reads.call(reads.operations.front()), "read(0) → [7 8]");
   }
 }
 

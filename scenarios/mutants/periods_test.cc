@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/check/service/alerted.h"
+#include "harness/history/probe_reads.h"
 #include "scenarios/mutants/test_runs.h"
 
 namespace chamber::mutants {
@@ -108,6 +109,36 @@ TEST_F(WholePeriod, AsynchronousReplicationDoesNotExcuseTheLossOfOldRows) {
     --read.payload_size;
   });
   EXPECT_EQ(result_of("no_lost_acks postgres.append").judgement, Judgement::kFail);
+}
+
+TEST_F(WholePeriod, APowerLossExcusesTheLossOfOldRowsOnlyWithoutFsync) {
+  for (const bool syncs : {true, false}) {
+    simulate_plan(shipped_plan(
+        "failover/postgres-primary-loses-power",
+        {"stack.postgres.replication=asynchronous", syncs ? "stack.postgres.fsync=true" : "stack.postgres.fsync=false",
+         "duration=40s", "checks=[{outage: postgres.append, at_most: 20s}]",
+         "faults=[{at: 20s, do: lose_power, target: postgres.primary, for: 5s}]"}));
+    edit(20, 1000, [](Operation& read) {
+      if (read.payload_size == 0) return;
+      ++read.payload_begin;
+      --read.payload_size;
+    });
+    EXPECT_EQ(result_of("no_lost_acks postgres.append").judgement, syncs ? Judgement::kFail : Judgement::kPass);
+  }
+}
+
+TEST_F(WholePeriod, OneStaleAnswerToAProbeFails) {
+  simulate_plan(shipped_plan("failover/vault-leader-killed"));
+  Operation probe = history_.operations.back();
+  ASSERT_TRUE(probe.final && probe.value);
+  probe.function = Function::kConnect;
+  probe.final = false;
+  probe.process = 1'000'000;
+  probe.value.reset();
+  history_.probes.push_back(probe);
+  EXPECT_EQ(result_of("linearizable vault.register").judgement, Judgement::kPass);
+  history_.probes.back().label = history_.intern(kProbeRead);
+  EXPECT_EQ(result_of("linearizable vault.register").judgement, Judgement::kFail);
 }
 
 TEST_F(WholePeriod, AFaultDelaysOnlyTheRevocationsNearIt) {

@@ -13,6 +13,7 @@
 #include "harness/check/safety/rollback.h"
 #include "harness/check/service/driver_conduct.h"
 #include "harness/check/service/split_brain.h"
+#include "harness/history/probe_reads.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/invariants.h"
 
@@ -60,9 +61,9 @@ CheckResult enforce_between_faults(const Check& check, const History& history, C
   const std::vector<Window> periods = disturbed_periods(history, kSettling);
   // A failover loses only what the standbys lacked. Without fsync, a power loss can lose data of any age.
   constexpr Duration kReplicationLag = std::chrono::seconds(10);
-  const bool loses_power =
-      std::ranges::any_of(fault_windows(history), [](const Window& fault) { return is_of_kind(fault, "lose_power"); });
-  const Instant safe_before = periods.empty() || loses_power ? Instant::min() : periods.front().from - kReplicationLag;
+  const Instant safe_before = periods.empty() || excused.not_enforced == kWithoutFsync
+                                  ? Instant::min()
+                                  : periods.front().from - kReplicationLag;
   CheckResult between = check_outside(history, periods, check.run, safe_before);
   if (between.judgement != Judgement::kFail) return excused;
   between.evidence.push_back(excused.not_enforced + ", but that does not explain a violation away from the faults");
@@ -138,6 +139,15 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
   return checks;
 }
 
+// A new connection may reach another server than the load's connections do.
+void include_probe_reads(Check& check) {
+  const std::string kind = check.name.substr(0, check.name.find(' '));
+  if (kind != "linearizable" && kind != "valid_reads" && kind != "no_stale_reads" && kind != "staleness") return;
+  check.run = [run = check.run](const History& history) {
+    return history.find_name(kProbeRead) ? run(with_probe_reads(history)) : run(history);
+  };
+}
+
 // A known defect explains only what comes after its fault.
 void limit_known_defects(const language::Plan& plan, Check& check) {
   std::vector<std::string> faults;
@@ -158,6 +168,7 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
     std::ranges::move(listed, std::back_inserter(checks));
   }
   std::ranges::move(unlisted_checks(plan, budgets, stop), std::back_inserter(checks));
+  std::ranges::for_each(checks, include_probe_reads);
   if (breaks_harness(plan, "check_throws") && !checks.empty()) {
     checks.front().run = [](const History&) -> CheckResult { throw std::runtime_error("broken on purpose"); };
   }

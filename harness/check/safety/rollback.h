@@ -11,6 +11,9 @@
 
 namespace chamber {
 
+// The only reason for not enforcing an invariant that excuses the loss of data of any age.
+inline constexpr const char* kWithoutFsync = "without fsync a power loss can lose acknowledged commits";
+
 // Runs the check on the history before, between and after the periods, which are sorted. In each part, a write from
 // before it may or may not have survived, unless it ended before `safe_before`. The result is that of the first part
 // that fails, or else of the last.

@@ -33,7 +33,8 @@ enum class Known : std::uint8_t { kAsked, kAll };
 
 // Of these the value is the answer.
 bool answers(Function function) {
-  return function == Function::kRead || function == Function::kDequeue || function == Function::kIssue;
+  return function == Function::kRead || function == Function::kDequeue || function == Function::kIssue ||
+         function == Function::kConnect;
 }
 
 json transaction_json(const History& history, const Operation& operation, Known known) {
