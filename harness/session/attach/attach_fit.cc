@@ -6,6 +6,7 @@
 
 #include "fixtures/attach/substrate/agents.h"
 #include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/platform/recovery.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
 #include "harness/session/platform/platform_fit.h"
@@ -154,8 +155,8 @@ std::string why_fault_refused(const AttachedPlatform& platform, const std::strin
   if (!may_restart(kind, *found)) return "";
   if (replaces_pod(kind) && !found->trait(kubernetes::kNoClaimTrait).empty())
     return fmt::format("the pods of your {} have no PersistentVolumeClaim, so a new pod would lose data", component);
-  const auto why_not_restarted = connection_of(component)->why_not_restarted;
-  const std::string why = why_not_restarted == nullptr ? "" : why_not_restarted(*found);
+  const RecoveryRules* const rules = connection_of(component)->recovery;
+  const std::string why = rules == nullptr ? "" : rules->why_not_restarted(*found);
   return why.empty() ? "" : fmt::format("it can restart your {}, but {}", component, why);
 }
 

@@ -36,7 +36,7 @@ Result<void> BlastRadius::prepare(const language::Plan& plan) {
     const language::FaultEntry& fault = plan.faults[i];
     const std::string component = component_hit_by(fault);
     if (may_restart(*fault.kind, *attached_.find(component)))
-      CHAMBER_CHECK(connected_in(platform_, component).check_restart(Deadline::in(kPeerCheck)).context(fault.name()));
+      CHAMBER_CHECK(connected_in(platform_, component).check_recovery(Deadline::in(kPeerCheck)).context(fault.name()));
     // A later fault may hit a role that has moved by then, and its container would be unused for good.
     if (!components.insert(component).second) continue;
     Random random = fault_random(plan, i);
