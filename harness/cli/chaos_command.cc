@@ -6,11 +6,15 @@
 #include <nlohmann/json.hpp>
 
 #include "chaos/draw.h"
+#include "chaos/fault.h"
 #include "chaos/shrink.h"
+#include "fixtures/attach/substrate/attached_substrate.h"
+#include "fixtures/registry/registry.h"
 #include "fixtures/registry/services.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
+#include "harness/session/attach/admission.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -128,6 +132,25 @@ void report_omitted(const std::map<std::string, std::string>& reason_of_kind) {
   }
 }
 
+// It reports the faults that are refused, and is an error if that leaves none.
+Result<void> require_some_fault(const AttachedPlatform& platform) {
+  std::map<std::string, std::vector<std::string>> refused;  // by reason
+  bool is_any_allowed = false;
+  for (const FoundComponent& found : platform.survey.components) {
+    for (const FaultKind& fault : fault_kinds()) {
+      if (!fault.drawing || !found.replaces_ours) continue;
+      if (attach::agents_for(fault.name).empty() && !replaces_pod(fault.name)) continue;
+      const std::string why = why_fault_refused(platform, fault.name, found.component);
+      is_any_allowed = is_any_allowed || why.empty();
+      if (!why.empty()) refused[why].push_back(fmt::format("{} {}", fault.name, found.component));
+    }
+  }
+  for (const auto& [why, faults] : refused)
+    std::fputs(fmt::format("omitted: {}: {}\n", fmt::join(faults, ", "), why).c_str(), stderr);
+  if (is_any_allowed) return {};
+  return fail(ErrorKind::kHarness, "not run: no fault can be injected on {}", platform.cluster.file.name);
+}
+
 // Faults are drawn for the platform's own nodes, and only those that it allows. Its disks are not ours.
 void limit_to_attached(const AttachedPlatform& platform, ChaosPlanRequest& request) {
   std::vector<std::string> overrides;
@@ -153,6 +176,7 @@ Result<int> chaos(const ChaosOptions& options) {
   if (!options.base.empty()) request.base = options.base;
   Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
   if (target.is_attached()) {
+    CHAMBER_CHECK(require_some_fault(*CHAMBER_TRY(target.attached())));
     limit_to_attached(*CHAMBER_TRY(target.attached()), request);
     shrink_for = Duration::zero();  // it would repeat the harm
   }
@@ -191,6 +215,27 @@ std::string place_of(const fs::path& folder) {
   return record.value("/platform/file"_json_pointer, record.value("substrate", kLocal));
 }
 
+// A replay has no --on, and its file may have been changed since the run.
+Result<void> announce_cluster(const fs::path& folder, const std::string& on) {
+  if (!attach::is_attach_file(on)) return {};
+  const attach::AttachFile file = CHAMBER_TRY(attach::read_attach_file(on, definitions()));
+  const auto record = nlohmann::json::parse(CHAMBER_TRY(document::read_text(folder / kRunFile)), nullptr, false);
+  bool is_same = record.value("substrate", "") == attach::kAttached;
+  if (const fs::path copy = folder / "attach.yaml"; is_same && attach::is_attach_file(copy))
+    is_same = CHAMBER_TRY(attach::read_attach_file(copy, definitions())).home.uid == file.home.uid;
+  if (!is_same) {
+    return fail(
+        ErrorKind::kInput,
+        "{} now names another cluster than the run used; to test the context {}, use `run` or `chaos` with --on", on,
+        file.context);
+  }
+  std::fputs(fmt::format("replaying on the running platform of {}: context {}, namespaces {}\n", on, file.context,
+                         fmt::join(file.namespaces, ", "))
+                 .c_str(),
+             stderr);
+  return {};
+}
+
 Result<int> replay(const ReplayOptions& options) {
   std::error_code error;
   const fs::path below = options.common.runs / options.run;
@@ -212,6 +257,7 @@ Result<int> replay(const ReplayOptions& options) {
                     .capture = options.capture,
                     .on = place_of(folder),
                     .is_replay = true};
+  CHAMBER_CHECK(announce_cluster(folder, run.on));
   return CHAMBER_TRY(run_in_own_cell(run, progress)).code;
 }
 

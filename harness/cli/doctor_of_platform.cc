@@ -32,6 +32,8 @@ struct Prospects {
 Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
   platform.whole = true;  // promise nothing on what may or may not come
   Prospects all;
+  std::string blocked;
+  if (target.is_attached()) blocked = CHAMBER_TRY(CHAMBER_TRY(target.attached())->cluster.home().stops()).all;
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Reader reader(vocabulary);
@@ -46,6 +48,7 @@ Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
     if (target.is_attached()) why_not = CHAMBER_TRY(target.why_not_on_platform(*plan));
     if (why_not.empty()) why_not = why_not_on(platform, *plan);
     if (why_not.empty() && !tested_by(platform, *plan).empty()) all.tests_platform = true;
+    if (why_not.empty() && !blocked.empty()) why_not = "runs are blocked until `chamber attach stop FILE --lift`";
     all.by_reason[why_not].push_back(*plan->name);
   }
   return all;

@@ -18,6 +18,7 @@
 #include "harness/history/text/edn.h"
 #include "harness/history/text/jsonl.h"
 #include "harness/session/run_artifacts.h"
+#include "reports/run/needs_person.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
 #include "scenarios/runner/checks_of.h"
@@ -85,7 +86,8 @@ Result<int> judge_run(const JudgeCommandOptions& options) {
   const auto checks = CHAMBER_TRY(checks_of(plan, CHAMBER_TRY(load_budgets(options.path, report.verdict)), {}));
   Verdict again = run_checks(CHAMBER_TRY(load_history(options.path / kHistoryFile)), checks);
   for (CheckResult& result : report.verdict.results) {
-    if (result.check == kNoSecretLeaked) again.results.push_back(std::move(result));
+    if (result.check == kNoSecretLeaked || result.check == kLeftAsFound || result.check == kFaultsInjected)
+      again.results.push_back(std::move(result));
   }
   report.verdict = Verdict::of(std::move(again.results));
   if (!options.html.empty()) CHAMBER_CHECK(write_verdict_html(report.verdict, options.path.string(), options.html));

@@ -6,9 +6,9 @@
 
 #include "fixtures/attach/substrate/agents.h"
 #include "fixtures/kubernetes/discovery/finding.h"
-#include "fixtures/platform/recovery.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
+#include "harness/session/attach/admission.h"
 #include "harness/session/platform/platform_fit.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/runner/stretch.h"
@@ -137,27 +137,13 @@ std::string component_hit_by(const language::FaultEntry& fault) {
   return component_named_by(fault.target ? targets_in(**fault.target).front() : *fault.kind);
 }
 
-bool replaces_pod(const std::string& kind) {
-  return kind == "delete_pod" || kind == "evict_pod";
-}
-
-bool may_restart(const std::string& kind, const FoundComponent& found) {
-  if (kind == "pause") return !found.trait(kubernetes::kLivenessProbeTrait).empty();
-  return kind == "kill" || kind == "crash" || replaces_pod(kind);
-}
-
 std::string why_fault_refused(const AttachedPlatform& platform, const std::string& kind, const std::string& component) {
   const std::optional<attach::Level> level = level_of(kind, component);
   if (!level) return "chamber does not do that to a platform that it attaches to";
   const FoundComponent* const found = platform.find(component);
   if (found == nullptr) return why_absent(component);
   if (std::string why = why_level_refused(platform, *level, *found); !why.empty()) return why;
-  if (!may_restart(kind, *found)) return "";
-  if (replaces_pod(kind) && !found->trait(kubernetes::kNoClaimTrait).empty())
-    return fmt::format("the pods of your {} have no PersistentVolumeClaim, so a new pod would lose data", component);
-  const RecoveryRules* const rules = connection_of(component)->recovery;
-  const std::string why = rules == nullptr ? "" : rules->why_not_restarted(*found);
-  return why.empty() ? "" : fmt::format("it can restart your {}, but {}", component, why);
+  return why_not_admitted(platform.survey, *found, kind);
 }
 
 std::string why_not_attached(const AttachedPlatform& platform, language::Plan plan, PlanTimes times) {

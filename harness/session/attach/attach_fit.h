@@ -10,10 +10,6 @@ namespace chamber {
 
 // The component that a fault or action hits.
 [[nodiscard]] std::string component_hit_by(const language::FaultEntry& fault);
-// Whether the fault ends the pod, and a successor takes its place.
-[[nodiscard]] bool replaces_pod(const std::string& kind);
-// Whether the fault ends the server's container or pod, or may through a liveness probe.
-[[nodiscard]] bool may_restart(const std::string& kind, const FoundComponent& found);
 
 // Empty when this kind of fault or action may hit the component.
 [[nodiscard]] std::string why_fault_refused(const AttachedPlatform& platform, const std::string& kind,

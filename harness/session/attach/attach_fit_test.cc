@@ -69,20 +69,9 @@ TEST_F(AttachFit, OnlyOneNodeOfAComponentIsHurt) {
   EXPECT_EQ(why("failover/vault-leader-host-lost"), "");
 }
 
-TEST_F(AttachFit, AVaultWithKeySharesIsNeverRestarted) {
-  cluster_.configure("storage \"raft\" { performance_multiplier = 1 }\n");
-  expect_refusal(kKill, "no unseal keys");
-  expect_refusal(kDelete, "no unseal keys");
-  EXPECT_EQ(why_fault(kPause), "");
-  cluster_.pod(0)["spec"]["containers"][0]["livenessProbe"] = nlohmann::json::object();
-  expect_refusal(kPause, "no unseal keys");
-}
-
 TEST_F(AttachFit, PodsThatAFaultWouldHarmTooMuchAreRefused) {
   cluster_.objects["/api/v1/namespaces/vault/services/vault-active"]["spec"]["clusterIP"] = "None";
   expect_refusal(kDelete, "keeps the pods' addresses");
-  cluster_.objects["/apis/apps/v1/namespaces/vault/statefulsets/vault"]["spec"].erase("volumeClaimTemplates");
-  expect_refusal(kDelete, "would lose data");
   cluster_.pod(1)["spec"]["hostNetwork"] = true;
   expect_refusal(kPause, "hostNetwork");
 }
@@ -132,7 +121,7 @@ TEST_F(AttachFit, TheGuardRefusesAFaultAndNoticesOtherFailures) {
       attach::AttachedSubstrate::open(cluster_.api(), attached.cluster.file, attached.survey.components, {}).value();
   const auto platform =
       Platform::connect(definitions(), {attached.survey.components, "r00000000", {}, {}}, *substrate).value();
-  const StopConditions conditions{std::stop_source()};
+  StopConditions conditions{std::stop_source()};
   BlastRadius guard(attached, *platform, *substrate, conditions, {});
   const language::Plan plan = plan_for("failover/vault-leader-isolated", {std::string("faults=[") + kDelete + "]"});
   const auto refusal = [&](const std::vector<std::string>& nodes) {

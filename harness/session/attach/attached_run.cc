@@ -7,11 +7,13 @@
 #include "fixtures/attach/substrate/agents.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
+#include "harness/session/attach/admission.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/attach/connected_run.h"
 #include "harness/session/attach/harness_job.h"
 #include "harness/session/cells.h"
 #include "harness/session/platform/platform_fit.h"
+#include "reports/run/needs_person.h"
 
 namespace chamber {
 namespace {
@@ -104,6 +106,8 @@ Result<PlanRunEnd> run_attached(const PlanRun& asked, const AttachedPlatform& pl
     run.platform->remarks.push_back({note.fact, note.seen_in});
   }
   PlanRunEnd concluded = CHAMBER_TRY(conclude_run(run, folder.path(), end.cleaned, progress));
+  // A run that is broken on purpose expects its checks to fail, but not this one.
+  if (!needs_person(concluded.verdict).empty() && !interrupted()) concluded.code = exit_code(Judgement::kFail);
   const bool may_go_on = concluded.code == 0 || concluded.code == exit_code(Judgement::kInconclusive);
   if (is_scheduled && may_go_on && !end.was_stopped && end.cleaned) CHAMBER_CHECK(block_scheduled_runs(cluster, ""));
   return concluded;

@@ -3,7 +3,9 @@
 #include <fmt/ranges.h>
 
 #include "chaos/target.h"
+#include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
+#include "harness/session/attach/admission.h"
 #include "harness/session/attach/attach_fit.h"
 #include "scenarios/runner/fault_schedule.h"
 #include "scenarios/words/words.h"
@@ -14,6 +16,8 @@ namespace {
 constexpr Duration kPeerCheck = std::chrono::seconds(3);
 constexpr Duration kLongestUnready = std::chrono::seconds(10);
 constexpr Duration kReadyBeforeLoad = std::chrono::seconds(30);
+// Reading the evidence lists every kind of object, so it is done less often than the servers are asked.
+constexpr Duration kBetweenEvidence = std::chrono::seconds(10);
 
 Connected& connected_in(Platform& platform, const std::string& component) {
   return dynamic_cast<Connected&>(*platform.component_of(component));
@@ -32,11 +36,14 @@ Wait admission_wait(std::string what, Deadline deadline, const std::stop_token& 
 Result<void> BlastRadius::prepare(const language::Plan& plan) {
   const TargetContext context{substrate_.nodes(), [this](std::string_view role) { return platform_.resolve(role); }};
   std::set<std::string> components;
+  std::set<std::pair<std::string, std::string>> asked;
   for (std::size_t i = 0; i < plan.faults.size(); ++i) {
     const language::FaultEntry& fault = plan.faults[i];
     const std::string component = component_hit_by(fault);
-    if (may_restart(*fault.kind, *attached_.find(component)))
-      CHAMBER_CHECK(connected_in(platform_, component).check_recovery(Deadline::in(kPeerCheck)).context(fault.name()));
+    if (asked.emplace(component, *fault.kind).second) {
+      const Wait answer = admission_wait("an answer of " + component, Deadline::in(kReadyBeforeLoad), stop_);
+      CHAMBER_CHECK(eventually(answer, [&] { return ask_servers(fault); }));
+    }
     // A later fault may hit a role that has moved by then, and its container would be unused for good.
     if (!components.insert(component).second) continue;
     Random random = fault_random(plan, i);
@@ -44,7 +51,7 @@ Result<void> BlastRadius::prepare(const language::Plan& plan) {
         CHAMBER_TRY(only_target(fault, fault.target ? CHAMBER_TRY(resolve_target(**fault.target, context, random))
                                                     : std::vector<std::string>()));
     const Wait wait = admission_wait("room for a fault on " + node, Deadline::in(kReadyBeforeLoad), stop_);
-    CHAMBER_CHECK(eventually(wait, [&] { return check_peers(component, node); }));
+    CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node, true); }));
     std::set<fault_agent::Kind> kinds;
     for (const language::FaultEntry& other : plan.faults) {
       if (!fault.target || !other.target || **other.target != **fault.target) continue;
@@ -83,8 +90,72 @@ Result<void> BlastRadius::check_peers(const std::string& component, const std::s
     CHAMBER_CHECK(
         connected_in(platform_, component).check_node(peer.name, Deadline::in(kPeerCheck)).context(peer.name));
   }
-  if (CHAMBER_TRY(substrate_.pods()->may_go(node)) > 0) return {};
-  return fail(ErrorKind::kUnavailable, "its PodDisruptionBudget allows no disruption");
+  return {};
+}
+
+Result<attach::RecoveryEvidence> BlastRadius::fresh_evidence(const std::string& component) const {
+  std::set<std::string> names{attached_.find(component)->pods.front().name_space};
+  for (const attach::ServerEvidence& server : attached_.survey.evidence.servers) {
+    if (server.findings.stores_in == component) names.insert(server.name_space());
+  }
+  attach::AttachFile file = attached_.cluster.file;
+  file.namespaces.assign(names.begin(), names.end());
+  return attach::find_evidence(attached_.cluster.api, file, definitions());
+}
+
+Result<void> BlastRadius::check_evidence(const language::FaultEntry& fault,
+                                         const attach::RecoveryEvidence& evidence) const {
+  const attach::ServerEvidence* const hit = evidence.of(*attached_.find(component_hit_by(fault)));
+  if (hit == nullptr) return fail(ErrorKind::kUnavailable, "your {} has no pod now", component_hit_by(fault));
+  const std::string why = why_no_recovery(evidence, *hit, *fault.kind, attached_.survey.accepted);
+  if (why.empty()) return {};
+  return fail(ErrorKind::kInput, "{}: {}", fault.name(), why);
+}
+
+Result<void> BlastRadius::ask_servers(const language::FaultEntry& fault) {
+  const std::string component = component_hit_by(fault);
+  const Hazard& hazard = find_definition(definitions(), component)->connection->recovery->asked;
+  if (!is_barred_by(hazard, *fault.kind, *attached_.find(component), attached_.survey.accepted)) return {};
+  const Result<void> answer = connected_in(platform_, component).check_recovery(Deadline::in(kPeerCheck));
+  if (answer) return {};
+  return fail(answer.error().kind(), "{}: recovery is not shown: {} (risk `{}`)", fault.name(),
+              answer.error().message(), hazard.risk);
+}
+
+Result<void> BlastRadius::check_admission(const language::FaultEntry& fault, const std::string& node, bool is_first) {
+  const std::string component = component_hit_by(fault);
+  const attach::RecoveryEvidence evidence = CHAMBER_TRY(fresh_evidence(component));
+  CHAMBER_CHECK(check_evidence(fault, evidence));
+  // The first fault may have started an election, during which no peer is healthy.
+  if (!is_first) return {};
+  if (const std::string why = why_no_node_to_spare(*evidence.of(*attached_.find(component))); !why.empty())
+    return fail(ErrorKind::kUnavailable, "{}", why);
+  CHAMBER_CHECK(check_peers(component, node));
+  return ask_servers(fault);
+}
+
+Result<void> BlastRadius::check_protections(const language::Plan& plan) {
+  // A fault itself can silence the servers or remove the only pod, so only a definite answer counts.
+  const auto definite = [](const Result<void>& answer) {
+    return answer || answer.error().kind() == ErrorKind::kInput ? answer : Result<void>();
+  };
+  const bool is_due = now() - evidence_read_ >= kBetweenEvidence;
+  if (is_due) evidence_read_ = now();
+  std::map<std::string, const language::FaultEntry*> worst;  // by component
+  for (const language::FaultEntry& fault : plan.faults) {
+    const language::FaultEntry*& known = worst[component_hit_by(fault)];
+    if (known == nullptr || direct_consequence(*fault.kind) > direct_consequence(*known->kind)) known = &fault;
+  }
+  for (const auto& [component, fault] : worst) {
+    CHAMBER_CHECK(definite(ask_servers(*fault)));
+    if (is_due) CHAMBER_CHECK(definite(check_evidence(*fault, CHAMBER_TRY(fresh_evidence(component)))));
+  }
+  return {};
+}
+
+std::string BlastRadius::why_exhausted() {
+  const std::lock_guard lock(mutex_);
+  return why_exhausted_;
 }
 
 Result<void> BlastRadius::admit(const language::FaultEntry& fault, const std::vector<std::string>& nodes,
@@ -97,16 +168,27 @@ Result<void> BlastRadius::admit(const language::FaultEntry& fault, const std::ve
     return {};
   }));
   Result<void> armed = arm(fault, node, wait, is_first);
-  if (!armed) release(fault);
+  if (armed) {
+    const std::lock_guard lock(mutex_);
+    last_fault_[node] = fault.name();
+    return {};
+  }
+  release(fault);
+  if (armed.error().kind() == ErrorKind::kInput) conditions_.stop(armed.error().message());
   return armed;
 }
 
 Result<void> BlastRadius::arm(const language::FaultEntry& fault, const std::string& node, const Wait& wait,
                               bool is_first) {
   const std::string uid = CHAMBER_TRY(substrate_.pods()->uid(node));
-  CHAMBER_CHECK(substrate_.agents().start(node, attach::agents_for(*fault.kind), stop_));
-  // The first fault may have started an election, during which no peer is healthy.
-  if (is_first) CHAMBER_CHECK(eventually(wait, [&] { return check_peers(component_hit_by(fault), node); }));
+  const Result<void> started = substrate_.agents().start(node, attach::agents_for(*fault.kind), stop_);
+  if (!started && (started.error().kind() == ErrorKind::kInput || started.error().kind() == ErrorKind::kHarness)) {
+    const std::lock_guard lock(mutex_);
+    why_exhausted_ = started.error().message();
+    return fail(ErrorKind::kInput, "{}", why_exhausted_);
+  }
+  CHAMBER_CHECK(started);
+  CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node, is_first); }));
   if (stop_.stop_requested()) return fail(ErrorKind::kInterrupted, "the run was stopped");
   if (replaces_pod(*fault.kind))
     substrate_.agents().end(node, {fault_agent::Kind::kNetwork, fault_agent::Kind::kProcesses});
@@ -142,6 +224,9 @@ Result<void> BlastRadius::check_node(const std::string& node) {
   if (pod.restarts != seen.restarts) problem = "has restarted";
   if (pod.uid.empty() || pod.uid != seen.uid || pod.is_deleted) problem = "was deleted";
   if (problem == nullptr) return {};
+  if (const auto hit = last_fault_.find(node); hit != last_fault_.end())
+    return fail(ErrorKind::kSystem, "the pod {} {} after the fault {}", substrate_.pods()->pod_name(node), problem,
+                hit->second);
   return fail(ErrorKind::kSystem, "the pod {} {}, and no fault of this run hit it", substrate_.pods()->pod_name(node),
               problem);
 }

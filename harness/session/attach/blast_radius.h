@@ -18,7 +18,7 @@ namespace chamber {
 class BlastRadius final : public SafetyGuard {
  public:
   BlastRadius(const AttachedPlatform& attached, Platform& platform, attach::AttachedSubstrate& substrate,
-              const StopConditions& conditions, std::stop_token stop)
+              StopConditions& conditions, std::stop_token stop)
       : attached_(attached),
         platform_(platform),
         substrate_(substrate),
@@ -30,13 +30,17 @@ class BlastRadius final : public SafetyGuard {
   Result<void> prepare(const language::Plan& plan);
 
   // It waits until no other node of the component has a fault, all others are healthy, and the PodDisruptionBudget has
-  // room.
+  // room. It stops the run when recovery is no longer shown, or when the pod takes no more fault containers.
   Result<void> admit(const language::FaultEntry& fault, const std::vector<std::string>& nodes, Instant latest) override;
   void release(const language::FaultEntry& fault) override;
   [[nodiscard]] std::string why_stopped() const override { return conditions_.why_stopped(); }
 
   // The stop condition: the pod of a node that no fault hits is replaced, restarts, or is not ready for 10 s.
   Result<void> check_other_nodes();
+  // The stop condition: recovery from a fault of the plan is no longer shown. One thread.
+  Result<void> check_protections(const language::Plan& plan);
+  // Why the cluster takes no more fault containers. Empty when it has refused none.
+  [[nodiscard]] std::string why_exhausted();
 
  private:
   struct Affected {
@@ -52,6 +56,12 @@ class BlastRadius final : public SafetyGuard {
   Result<std::string> only_target(const language::FaultEntry& fault, std::vector<std::string> nodes);
   // Whether it is the first fault on the node.
   Result<bool> reserve(const std::string& component, const std::string& node);
+  // Of the component's namespace, and of those whose servers may store their data in it.
+  Result<attach::RecoveryEvidence> fresh_evidence(const std::string& component) const;
+  // Both give kInput for a missing protection, and another error when there is no answer now.
+  Result<void> check_evidence(const language::FaultEntry& fault, const attach::RecoveryEvidence& evidence) const;
+  Result<void> ask_servers(const language::FaultEntry& fault);
+  Result<void> check_admission(const language::FaultEntry& fault, const std::string& node, bool is_first);
   Result<void> check_peers(const std::string& component, const std::string& node);
   Result<void> arm(const language::FaultEntry& fault, const std::string& node, const Wait& wait, bool is_first);
   Result<void> check_node(const std::string& node);
@@ -60,11 +70,14 @@ class BlastRadius final : public SafetyGuard {
   const AttachedPlatform& attached_;
   Platform& platform_;
   attach::AttachedSubstrate& substrate_;
-  const StopConditions& conditions_;
+  StopConditions& conditions_;
   const std::stop_token stop_;
   std::mutex mutex_;
-  std::map<std::string, Affected> affected_;  // by component
-  std::map<std::string, Seen> seen_;          // by node
+  std::map<std::string, Affected> affected_;       // by component
+  std::map<std::string, Seen> seen_;               // by node
+  std::map<std::string, std::string> last_fault_;  // by node
+  std::string why_exhausted_;
+  Instant evidence_read_ = now();  // by check_protections()
 };
 
 }  // namespace chamber

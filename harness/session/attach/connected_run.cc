@@ -12,16 +12,23 @@
 #include "harness/base/side_by_side.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/attach/blast_radius.h"
+#include "harness/session/attach/left_as_found.h"
 #include "harness/session/attach/outage_watch.h"
+#include "harness/session/client/cell_client.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
+#include "reports/run/needs_person.h"
 
 namespace chamber {
 namespace {
 
 constexpr Duration kConnectTime = std::chrono::seconds(60);
 constexpr Duration kRemovalTime = attach::kCleanUpTime - std::chrono::seconds(15);
+constexpr Duration kHealthyBeforeLoad = std::chrono::seconds(30);
+constexpr Duration kSecondExamination = std::chrono::seconds(10);
+// Kubernetes kills the pod soon after it, and the result must be recorded before that.
+constexpr Duration kExaminationAfterSignal = attach::kCleanUpTime - std::chrono::seconds(30);
 
 void tell_progress(const ConnectedWork& work, const std::string& what, const std::string& text) {
   work.tell({{"event", "progress"}, {"what", what}, {"text", secrets().redact(text)}});
@@ -126,10 +133,14 @@ Result<void> check_switch(const AttachedCluster& cluster) {
 
 Result<void> check_consent(const AttachedPlatform& attached) {
   for (const auto& [name, given] : attached.survey.consent) {
-    const attach::Level level = CHAMBER_TRY(
+    const attach::Consent consent = CHAMBER_TRY(
         attach::consent_of(CHAMBER_TRY(attach::read_namespace(attached.cluster.api, name)), attached.cluster.file));
-    if (level < given)
-      return fail(ErrorKind::kInput, "the namespace {} now consents only to {}", name, to_string(level));
+    if (consent.level < given)
+      return fail(ErrorKind::kInput, "the namespace {} now consents only to {}", name, to_string(consent.level));
+    for (const std::string& accepted : attached.survey.accepted.at(name)) {
+      if (!consent.accepted.contains(accepted))
+        return fail(ErrorKind::kInput, "the namespace {} no longer accepts the risk `{}`", name, accepted);
+    }
   }
   return {};
 }
@@ -138,6 +149,27 @@ Result<void> check_consent(const AttachedPlatform& attached) {
 Result<void> unless_not_run(Result<void> step) {
   if (step || step.error().kind() == ErrorKind::kInterrupted) return step;
   return fail(ErrorKind::kHarness, "not run: {}", step.error().message());
+}
+
+// The runner has then waited for the nodes already.
+bool found_unhealthy_node(const Result<RunOutcome>& outcome) {
+  return outcome && outcome->incomplete.empty() &&
+         std::ranges::any_of(outcome->verdict.results, [](const CheckResult& result) {
+           return result.check == "nodes recovered" && result.judgement == Judgement::kFail;
+         });
+}
+
+void add_first(Verdict& verdict, CheckResult result) {
+  verdict.results.insert(verdict.results.begin(), std::move(result));
+  verdict = Verdict::of(std::move(verdict.results));
+}
+
+CheckResult injection_failure(const std::string& why) {
+  CheckResult result;
+  result.check = kFaultsInjected;
+  result.judgement = Judgement::kFail;
+  result.summary = why;
+  return result;
 }
 
 class Attachment {
@@ -169,18 +201,23 @@ class Attachment {
     const Connections connections = CHAMBER_TRY(Connections::open(work_, tested, turn_.stop().get_token()));
     StopConditions conditions(turn_.stop());
     BlastRadius guard(attached, *connections.platform, *connections.substrate, conditions, turn_.stop().get_token());
-    Result<void> ran = unless_not_run(prepare(attached, connections, tested, conditions, guard));
-    if (ran) ran = load(*connections.platform, conditions, guard);
+    LeftAsFound health(attached, *connections.platform);
+    Result<void> ran = unless_not_run(prepare(attached, connections, tested, conditions));
+    if (ran) ran = unless_not_run(admit_plan(conditions, guard, health));
+    if (ran) ran = load_and_examine(connections, conditions, guard, health);
     conditions.end();
     const std::string stopped = conditions.why_stopped();
-    end.was_stopped = !stopped.empty();
+    end.was_stopped = !stopped.empty() || injected_nothing_;
     std::ranges::copy(connections.substrate->agents().notes(), std::back_inserter(end.notes));
-    if (!ran && end.was_stopped) return fail(ErrorKind::kHarness, "stopped: {} ({})", stopped, ran.error().message());
+    if (ran) return {};
+    if (!damage_.empty())
+      return fail(ErrorKind::kHarness, "{} The run has no verdict: {}", damage_, ran.error().message());
+    if (!stopped.empty()) return fail(ErrorKind::kHarness, "stopped: {} ({})", stopped, ran.error().message());
     return ran;
   }
 
   Result<void> prepare(const AttachedPlatform& attached, const Connections& connections,
-                       const std::vector<FoundComponent>& tested, StopConditions& conditions, BlastRadius& guard) {
+                       const std::vector<FoundComponent>& tested, StopConditions& conditions) {
     CHAMBER_CHECK(conditions.watch([this] { return turn_.check(); }));
     CHAMBER_CHECK(conditions.watch([this] { return check_switch(work_.cluster); }));
     CHAMBER_CHECK(conditions.watch([&attached] { return check_consent(attached); }));
@@ -201,11 +238,55 @@ class Attachment {
     CHAMBER_CHECK(connections.platform->bring_up(kPhaseApplications, task.stop, task.deadline, {}));
     for (const FoundComponent& found : tested)
       tell_progress(work_, "connect", fmt::format("{}, as the run {}", found.service, work_.run_id));
+    return {};
+  }
+
+  Result<void> admit_plan(StopConditions& conditions, BlastRadius& guard, LeftAsFound& health) {
+    std::set<std::string> hit;
+    for (const language::FaultEntry& fault : run_.plan.faults) hit.insert(component_hit_by(fault));
+    CHAMBER_CHECK(health.examine_before(hit, {.patience = kHealthyBeforeLoad, .stop = turn_.stop().get_token()}));
     CHAMBER_CHECK(guard.prepare(run_.plan));
+    CHAMBER_CHECK(conditions.watch([this, &guard] { return guard.check_protections(run_.plan); }));
     return conditions.watch([&guard] { return guard.check_other_nodes(); });
   }
 
-  Result<void> load(Platform& platform, StopConditions& conditions, BlastRadius& guard) {
+  // However the load ends, the nodes are examined.
+  Result<void> load_and_examine(const Connections& connections, StopConditions& conditions, BlastRadius& guard,
+                                LeftAsFound& health) {
+    Platform& platform = *connections.platform;
+    const Duration healing_time = longest_healing_time(platform.components());
+    Result<RunOutcome> loaded = load(platform, conditions, guard);
+    if (loaded && !loaded->incomplete.empty()) tell_progress(work_, "load", loaded->incomplete);
+    conditions.end();
+    for (const NodeSpec& node : connections.substrate->nodes())
+      connections.substrate->agents().end(node.name, {fault_agent::Kind::kNetwork, fault_agent::Kind::kProcesses});
+    CheckResult left = examine(health, found_unhealthy_node(loaded) ? kSecondExamination : healing_time);
+    if (left.judgement == Judgement::kFail) damage_ = left.summary;
+    RunOutcome outcome = CHAMBER_TRY(std::move(loaded));
+    injected_nothing_ = !run_.plan.faults.empty() && outcome.incomplete.empty() &&
+                        std::ranges::all_of(outcome.faults, [](const FaultOutcome& one) { return one.proof.empty(); });
+    if (const std::string why = guard.why_exhausted(); !why.empty()) {
+      add_first(outcome.verdict, injection_failure(why));
+    } else if (injected_nothing_ && *run_.plan.within_tolerance) {
+      add_first(outcome.verdict, injection_failure("no fault of the schedule took effect, so nothing was tested"));
+    }
+    add_first(outcome.verdict, std::move(left));
+    return write_artifacts(
+        {run_.folder, run_.name, run_.folder, run_.started, run_.command, run_.plan, outcome, platform});
+  }
+
+  // Only the end of this pod cuts it short.
+  CheckResult examine(LeftAsFound& health, Duration patience) {
+    tell_progress(work_, "nodes", "checking that the platform is as healthy as before");
+    std::stop_source hurry;
+    const std::jthread limit([&hurry](const std::stop_token& ended) {
+      while (!interrupted() && sleep_until(now() + std::chrono::milliseconds(100), ended)) continue;
+      if (sleep_until(now() + kExaminationAfterSignal, ended)) hurry.request_stop();
+    });
+    return health.examine_after(run_.name, {.patience = patience, .stop = hurry.get_token()});
+  }
+
+  Result<RunOutcome> load(Platform& platform, StopConditions& conditions, BlastRadius& guard) {
     OutageWatch outages = CHAMBER_TRY(OutageWatch::of(run_.plan, CHAMBER_TRY(platform.budgets())));
     const auto live = [&](const LiveView& view) {
       if (const Result<void> served = outages.look(view); !served) conditions.stop(served.error().message());
@@ -219,16 +300,15 @@ class Attachment {
         .progress = [this](const std::string& what, const std::string& text) { tell_progress(work_, what, text); },
         .live = live,
         .guard = &guard};
-    const RunOutcome outcome = CHAMBER_TRY(run_plan(request));
-    if (!outcome.incomplete.empty()) tell_progress(work_, "load", outcome.incomplete);
-    return write_artifacts(
-        {run_.folder, run_.name, run_.folder, run_.started, run_.command, run_.plan, outcome, platform});
+    return run_plan(request);
   }
 
   const ConnectedWork& work_;
   const ConnectedRun& run_;
   Turn turn_;
   std::vector<attach::TestData> data_;
+  std::string damage_;  // who needs a person
+  bool injected_nothing_ = false;
 };
 
 }  // namespace

@@ -34,7 +34,7 @@ struct ConnectedEnd {
   Result<void> ran;
   Result<void> cleaned = {};
   std::vector<Clue> notes = {};  // for the report
-  bool was_stopped = false;      // by a stop condition
+  bool was_stopped = false;      // by a stop condition, or it injected none of its faults
 };
 
 [[nodiscard]] ConnectedEnd run_connected(const ConnectedWork& work, const ConnectedRun& run);
