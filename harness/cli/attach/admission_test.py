@@ -1,0 +1,110 @@
+"""The commands agree on what may run, with a kubectl that reaches no cluster: admission_test.py CHAMBER"""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+ATTACH_FILE = """\
+attach: {context: mock, home: {namespace: chamber, uid: u-1}, namespaces: [team], image: example/chamber:1, faults: pod}
+postgres: {failover: 30s}
+"""
+# It answers a GET with the file that has the last part of the path as its name.
+KUBECTL = """\
+#!/bin/sh
+case " $* " in
+  *" config "*) echo https://cluster.invalid; exit ;;
+  *" get "*) ;;
+  *) echo 'Error from server (Forbidden): the mock only reads' >&2; exit 1 ;;
+esac
+for word; do case $word in --raw=*) file=${word##*/}.json ;; esac; done
+if [ -f "$file" ]; then cat "$file"; else echo '{}'; fi
+"""
+SCENARIO = "postgres-primary-host-lost"
+
+
+def named(name: str, **fields: Any) -> dict[str, Any]:
+    return fields | {"metadata": {"name": name, "namespace": "team"} | fields.get("metadata", {})}
+
+
+class Admission(unittest.TestCase):
+    """CloudNativePG, with the budget that it gives its primary."""
+
+    def setUp(self) -> None:
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = Path(directory.name)
+        (self.directory / "staging.yaml").write_text(ATTACH_FILE)
+        (self.directory / "kubectl").write_text(KUBECTL)
+        (self.directory / "kubectl").chmod(0o700)
+        self.write("chamber", metadata={"uid": "u-1"})
+        self.write("team", metadata={"name": "team", "annotations": {"chamber/consent": "u-1 pod until 2999-01-01"}})
+        self.write("clusters", items=[named("main", spec={"instances": 3, "maxSyncReplicas": 1})])
+        self.write("services", items=[named("main-rw", spec={"clusterIP": "127.0.0.1", "ports": [{"port": 5432}]})])
+        self.write_full_budget("primary")
+        self.write_pods("/var/lib/postgresql/data")
+
+    def write(self, name: str, **fields: Any) -> None:
+        (self.directory / f"{name}.json").write_text(json.dumps(fields))
+
+    def write_full_budget(self, role: str) -> None:
+        spec = {"minAvailable": 1, "selector": {"matchLabels": {"cnpg.io/instanceRole": role}}}
+        self.write("poddisruptionbudgets", items=[named(role, spec=spec, status={"disruptionsAllowed": 0})])
+
+    def write_pods(self, mount: str) -> None:
+        container = {"name": "postgres", "livenessProbe": {}, "volumeMounts": [{"name": "claim", "mountPath": mount}]}
+        spec = {"containers": [container], "volumes": [{"name": "claim", "persistentVolumeClaim": {}}]}
+        pods = []
+        for name, role in (("main-1", "primary"), ("main-2", "replica"), ("main-3", "replica")):
+            labels = {"podRole": "instance", "cluster": "main", "instanceName": name, "instanceRole": role}
+            metadata = {"labels": {f"cnpg.io/{key}": value for key, value in labels.items()},
+                        "ownerReferences": [{"kind": "Cluster", "name": "main"}]}
+            pods.append(named(name, metadata=metadata, spec=spec, status={"phase": "Running"}))
+        self.write("pods", items=pods)
+
+    def chamber(self, *words: str) -> subprocess.CompletedProcess[str]:
+        environment = os.environ | {"PATH": f"{self.directory}:{os.environ['PATH']}"}
+        return subprocess.run([Path(sys.argv[1]).resolve(), "--runs", "runs", *words], cwd=self.directory, env=environment,
+                              capture_output=True, text=True, timeout=120, check=False)
+
+    def expect(self, code: int, pattern: str, *words: str) -> str:
+        done = self.chamber(*words)
+        self.assertRegex(done.stdout + done.stderr, pattern)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stdout
+
+    def expect_refusal(self, reason: str) -> None:
+        self.assertRegex(self.chamber("doctor", "--on", "staging.yaml").stdout, f"not run: .*{reason}.*{SCENARIO}")
+        self.expect(3, f"not run: .*{reason}", "run", SCENARIO, "--on", "staging.yaml")
+
+    def test_only_the_budget_of_the_primary_may_be_full(self) -> None:
+        self.expect(0, f"can be run: .*{SCENARIO}", "doctor", "--on", "staging.yaml")
+        self.expect(0, "kill postgres.primary", "run", SCENARIO, "--on", "staging.yaml", "--plan-only")
+        self.write_full_budget("replica")
+        self.expect_refusal("allows no disruption")
+
+    def test_a_claim_for_audit_logs_protects_no_data(self) -> None:
+        self.write_pods("/audit")
+        self.expect_refusal("is on no volume")
+        self.expect(3, "not run: no fault can be injected", "chaos", "--for", "2m", "--on", "staging.yaml")
+
+    def test_nothing_can_be_run_while_runs_are_blocked(self) -> None:
+        self.write("chamber-stop", data={"all": "postgres-1 needs a person"})
+        self.expect_refusal("--lift")
+
+    def test_a_replay_names_its_cluster_and_is_admitted_again(self) -> None:
+        plan = self.expect(0, "faults", "chaos", "--for", "2m", "--seed", "1", "--on", "staging.yaml", "--plan-only", "--json")
+        (self.directory / "plan.json").write_text(plan)
+        self.write("run", substrate="attached", platform={"file": "staging.yaml"})
+        self.write_pods("/audit")
+        self.expect(3, r"context mock, namespaces team(.|\n)*not run: .*is on no volume", "replay", ".")
+        (self.directory / "attach.yaml").write_text(ATTACH_FILE.replace("u-1", "u-2"))
+        self.expect(2, "another cluster", "replay", ".")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
