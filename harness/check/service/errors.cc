@@ -22,7 +22,10 @@ std::string_view error_class(const History& history, const Operation& operation)
 }
 
 bool is_allowed(const ErrorsOptions& options, std::string_view error) {
-  return (options.only.empty() || contains(options.only, error)) && !contains(options.never, error);
+  const auto is_in = [&](const std::vector<std::string>& names) {
+    return contains(names, error) || (error == kPoolExhausted && contains(names, kTimedOut));
+  };
+  return (options.only.empty() || is_in(options.only)) && !is_in(options.never);
 }
 
 CheckResult check_errors(const History& history, const ErrorsOptions& options) {
@@ -37,7 +40,8 @@ CheckResult check_errors(const History& history, const ErrorsOptions& options) {
     if (!is(*operation, options.which)) continue;
     ++result.operations;
     if (served(history, *operation)) continue;
-    Class& found = classes[error_class(history, *operation)];
+    const bool in_pool = history.name(operation->error) == kPoolExhausted;
+    Class& found = classes[in_pool ? kPoolExhausted : error_class(history, *operation)];
     if (found.count++ == 0) found.first = operation;
   }
   if (result.operations == 0) {
