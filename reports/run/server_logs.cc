@@ -61,6 +61,22 @@ double zone_of_first_line(double stamp, const LogPeriod& period) {
   return std::floor((stamp - earliest) / kZoneStepS) * kZoneStepS;
 }
 
+// `zone` is the file's. Its first line without one sets it.
+std::optional<double> unix_time_of(std::string_view line, const LogPeriod& period, std::optional<double>& zone) {
+  const std::optional<LogStamp> stamp = log_stamp(line);
+  if (!stamp) return std::nullopt;
+  if (stamp->has_zone) return stamp->unix_s;
+  if (!zone) zone = zone_of_first_line(stamp->unix_s, period);
+  return stamp->unix_s - *zone;
+}
+
+LogPeriod log_period(const RunRecord& record, const LogStamp& origin, double from_s, double until_s) {
+  return {.started = log_stamp(record.started).value_or(origin).unix_s,
+          .origin = origin.unix_s,
+          .from = origin.unix_s + from_s,
+          .until = origin.unix_s + until_s};
+}
+
 LogFile read_log(std::istream& text, const std::string& source, const LogPeriod& period) {
   constexpr std::size_t kMostDistinct = 2000;  // bounds the memory
   LogFile file;
@@ -70,11 +86,10 @@ LogFile read_log(std::istream& text, const std::string& source, const LogPeriod&
   bool any_stamp = false;
   for (std::string line; std::getline(text, line);) {
     any_text = true;
-    const std::optional<LogStamp> stamp = log_stamp(line);
+    const std::optional<double> stamp = unix_time_of(line, period, zone);
     if (!stamp) continue;
     any_stamp = true;
-    if (!stamp->has_zone && !zone) zone = zone_of_first_line(stamp->unix_s, period);
-    const double at = stamp->unix_s - (stamp->has_zone ? 0 : zone.value_or(0));
+    const double at = *stamp;
     if (at < period.from || at > period.until) continue;
     ++file.in_period;
     // Redacted before it is cut, because a cut credential may no longer look like one.
@@ -135,10 +150,7 @@ ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord
   if (!record.secrets) return no_logs("The logs were not searched for secrets, so they are not quoted. See logs/.");
   const std::optional<LogStamp> origin = log_stamp(origin_wall);
   if (!origin) return no_logs("The history has no wall-clock time to match the logs with. See logs/.");
-  const LogPeriod period{.started = log_stamp(record.started).value_or(*origin).unix_s,
-                         .origin = origin->unix_s,
-                         .from = origin->unix_s + from_s,
-                         .until = origin->unix_s + until_s};
+  const LogPeriod period = log_period(record, *origin, from_s, until_s);
   ServerLogs logs;
   std::vector<LogFile> files;
   std::vector<std::string> without_stamps;
@@ -160,6 +172,27 @@ ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord
   }
   share_lines(files, logs);
   return logs;
+}
+
+std::vector<ServerLogs::Line> find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
+                                             const std::string& origin_wall, double until_s,
+                                             const std::vector<std::string>& wanted) {
+  const std::optional<LogStamp> origin = log_stamp(origin_wall);
+  if (!origin || wanted.empty()) return {};
+  const LogPeriod period = log_period(record, *origin, 0, until_s);
+  std::vector<ServerLogs::Line> found;
+  for (const std::filesystem::path& path : log_paths(folder / "logs")) {
+    std::ifstream file(path, std::ios::binary);
+    std::optional<double> zone;
+    for (std::string line; std::getline(file, line);) {
+      const std::optional<double> at = unix_time_of(line, period, zone);
+      if (!at || *at < period.from || *at > period.until) continue;
+      if (std::ranges::any_of(wanted, [&](const std::string& text) { return line.find(text) != std::string::npos; }))
+        found.push_back({*at - period.origin, path.stem().string(), line});
+    }
+  }
+  std::ranges::stable_sort(found, {}, &ServerLogs::Line::at_s);
+  return found;
 }
 
 }  // namespace chamber

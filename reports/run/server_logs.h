@@ -34,4 +34,9 @@ struct ServerLogs {
 [[nodiscard]] ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord& record,
                                           const std::string& origin_wall, double from_s, double until_s);
 
+// The lines up to `until_s` that contain one of the texts, by time. They are not redacted, and must not be shown.
+[[nodiscard]] std::vector<ServerLogs::Line> find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
+                                                           const std::string& origin_wall, double until_s,
+                                                           const std::vector<std::string>& wanted);
+
 }  // namespace chamber

@@ -1,0 +1,44 @@
+#include "reports/outage/failover_steps.h"
+
+#include "harness/base/home.h"
+#include "harness/document/json_value.h"
+#include "harness/document/parse.h"
+
+namespace chamber {
+namespace {
+
+document::Shape<FailoverSteps> failover_steps_shape() {
+  using S = FailoverSteps;
+  const document::Shape<std::string> text = document::any_text();
+  const document::Shape<FailoverStep> step = document::Object<FailoverStep>("a step")
+                                                 .required("logs", &FailoverStep::logs, document::texts(), "")
+                                                 .optional("setting", &FailoverStep::setting, text, "")
+                                                 .optional("budget", &FailoverStep::budget, text, "")
+                                                 .optional("elsewhere", &FailoverStep::elsewhere, text, "");
+  return document::Object<S>("a failover")
+      .required("role", &S::role, text, "")
+      .optional("logged_by_holder", &S::logged_by_holder, document::flag(), "")
+      .optional("handed_over", &S::handed_over, step, "")
+      .optional("started", &S::started, step, "")
+      .required("detected", &S::detected, step, "")
+      .required("ready", &S::ready, step, "")
+      .optional("routed", &S::routed, step, "")
+      .optional("routing_errors", &S::routing_errors, document::texts(), "");
+}
+
+}  // namespace
+
+Result<std::vector<FailoverSteps>> failover_steps_of(const std::string& component) {
+  const std::filesystem::path file = home_folder() / "fixtures" / component / "failover.yaml";
+  std::error_code problem;
+  if (!std::filesystem::exists(file, problem)) return std::vector<FailoverSteps>();
+  const std::string text = CHAMBER_TRY(document::read_text(file));
+  document::Mistakes mistakes;
+  const auto root = document::parse(text, file.string(), mistakes);
+  CHAMBER_CHECK(mistakes.result());
+  auto steps = document::many(failover_steps_shape()).read(*root, mistakes);
+  CHAMBER_CHECK(mistakes.result());
+  return *std::move(steps);
+}
+
+}  // namespace chamber

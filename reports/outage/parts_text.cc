@@ -1,0 +1,72 @@
+// The parts of an outage as text and as JSON.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+#include "harness/document/json_value.h"
+#include "reports/format/figures.h"
+#include "reports/outage/parts.h"
+
+namespace chamber {
+namespace {
+
+struct OutagePhaseName {
+  OutagePhase phase;
+  const char* key;
+  const char* label;
+  const char* doc;
+};
+
+constexpr std::array<OutagePhaseName, 8> kOutagePhases{{
+    {OutagePhase::kFault, "fault", "waiting for the fault to end", "No node took over until the fault was undone."},
+    {OutagePhase::kDetection, "detection", "detection", "Until the failure was noticed."},
+    {OutagePhase::kRestart, "restart", "restart", "A server started again."},
+    {OutagePhase::kElection, "election", "election", "Election or promotion, until the new leader served."},
+    {OutagePhase::kFailover, "failover", "detection and election", "Both, where no log separates them."},
+    {OutagePhase::kRouting, "routing", "routing", "Until requests were routed to the new leader."},
+    {OutagePhase::kClient, "client", "client recovery", "Until the client or the dependent service recovered."},
+    {OutagePhase::kUnattributed, "unattributed", "unattributed", "Nothing that was recorded explains it."},
+}};
+
+const OutagePhaseName& outage_phase_name(OutagePhase phase) {
+  return *std::ranges::find(kOutagePhases, phase, &OutagePhaseName::phase);
+}
+
+}  // namespace
+
+std::string_view to_string(OutagePhase phase) {
+  return outage_phase_name(phase).key;
+}
+
+document::Shape<OutagePart> outage_part_shape() {
+  using P = OutagePart;
+  std::vector<document::Option<OutagePhase>> phases;
+  for (const OutagePhaseName& name : kOutagePhases) phases.push_back({name.key, name.phase, name.doc});
+  document::Object<P> part("a part of an outage");
+  part.required("part", &P::phase, document::choice("a part", phases), "")
+      .required("start_s", &P::start_s, document::any_number(), "")
+      .required("end_s", &P::end_s, document::any_number(), "");
+  document::add_derived<P, double>(
+      part, "length_s", document::amount(), [](const P& one) { return one.length_s(); }, "");
+  return part.required("evidence", &P::evidence, document::any_text(), "")
+      .required("setting", &P::setting, document::any_text(), "The setting that governs its length; may be empty.")
+      .required("value", &P::value, document::any_text(), "The setting's value in this run; empty if unknown.");
+}
+
+std::string parts_text(const std::vector<OutagePart>& parts) {
+  if (std::ranges::count(parts, OutagePhase::kUnattributed, &OutagePart::phase) == std::ssize(parts)) return "";
+  std::vector<std::string> each;
+  for (const OutagePart& part : parts)
+    each.push_back(fmt::format("{} {}", outage_phase_name(part.phase).label, seconds_text(part.length_s())));
+  return fmt::format("{}", fmt::join(each, ", "));
+}
+
+std::string parts_advice(const std::vector<OutagePart>& parts) {
+  const auto longest = std::ranges::max_element(parts, {}, &OutagePart::length_s);
+  if (longest == parts.end() || longest->setting.empty()) return "";
+  return fmt::format("The longest part, {}, depends on {}{}.", outage_phase_name(longest->phase).label,
+                     longest->setting, longest->value.empty() ? "" : " (" + longest->value + ")");
+}
+
+}  // namespace chamber

@@ -1,0 +1,131 @@
+#include "reports/outage/run_evidence.h"
+
+#include <algorithm>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "fixtures/registry/services.h"
+#include "harness/document/parse.h"
+#include "reports/run/report.h"
+#include "reports/run/server_logs.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+std::vector<std::string> names_in_event(std::string text) {
+  std::ranges::replace(text, ',', ' ');
+  std::istringstream stream(text);
+  std::vector<std::string> names;
+  for (std::string name; stream >> name;) names.push_back(name);
+  return names;
+}
+
+void add_evidence_of(const Event& event, double at_s, RunEvidence& run) {
+  if (event.kind == EventKind::kRoleChange) run.roles[event.subject].push_back({at_s, names_in_event(event.detail)});
+  if (event.kind == EventKind::kFaultStart) {
+    const std::string kind = event.subject.substr(0, event.subject.find(' '));
+    run.faults.push_back({event.subject, kind, names_in_event(event.subject.substr(kind.size())), at_s});
+  }
+  if (event.kind != EventKind::kFaultUndo && event.kind != EventKind::kFaultEnd) return;
+  const auto open = std::ranges::find_if(
+      run.faults, [&](const RunEvidence::Fault& fault) { return fault.name == event.subject && fault.end_s > at_s; });
+  if (open == run.faults.end()) return;
+  open->undo_s = std::min(open->undo_s, at_s);
+  if (event.kind == EventKind::kFaultEnd) open->end_s = at_s;
+}
+
+// Each up to the name of a node, if it has one.
+std::vector<std::string> texts_of_steps(const RunEvidence& run) {
+  std::vector<std::string> found;
+  for (const auto& [component, all] : run.failovers) {
+    for (const FailoverSteps& of : all) {
+      for (const FailoverStep* step : {&of.handed_over, &of.started, &of.detected, &of.ready, &of.routed}) {
+        for (const std::string& text : step->logs)
+          found.push_back(text.substr(0, std::min(text.find("NEW"), text.find("OLD"))));
+      }
+    }
+  }
+  return found;
+}
+
+bool has_skewed_clock(const RunEvidence& run, const std::string& node) {
+  return std::ranges::any_of(run.faults, [&](const RunEvidence::Fault& fault) {
+    return fault.kind == "skew_clock" && std::ranges::count(fault.nodes, node) > 0;
+  });
+}
+
+// Runs up to version 0.3.0 have none.
+std::map<std::string, double> saved_budget_values(const std::filesystem::path& folder) {
+  const auto saved = nlohmann::json::parse(std::ifstream(folder / "budgets.json"), nullptr, false);
+  std::map<std::string, double> values;
+  if (!saved.is_object()) return values;
+  for (const auto& [name, budget] : saved.items()) {
+    if (budget.contains("value") && budget.at("value").is_number()) values[name] = budget.at("value").get<double>();
+  }
+  return values;
+}
+
+}  // namespace
+
+std::vector<std::string> RunEvidence::components_of(const language::LoadEntry& load) const {
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
+  const language::WorkloadSpec* const workload = vocabulary.workload(*load.workload);
+  if (workload == nullptr) return {};
+  std::vector<std::string> found;
+  std::vector<std::string> queue{workload->component, workload->stores_in};
+  for (std::size_t next = 0; next < queue.size(); ++next) {
+    const language::ComponentSpec* const spec = vocabulary.component(queue[next]);
+    if (spec == nullptr || plan.stack.find(spec->name) == nullptr || std::ranges::count(found, spec->name) > 0)
+      continue;
+    found.push_back(spec->name);
+    queue.insert(queue.end(), spec->needs.begin(), spec->needs.end());
+  }
+  return found;
+}
+
+RunEvidence::Setting RunEvidence::setting_of(const FailoverStep& step) const {
+  if (!is_built_in) return {step.elsewhere, ""};
+  Setting found{step.setting, ""};
+  for (const language::ResolvedComponent& component : plan.stack.components) {
+    const std::string prefix = "stack." + component.name + ".";
+    if (!step.setting.starts_with(prefix)) continue;
+    const std::string key = step.setting.substr(prefix.size());
+    if (const auto* const own = component.settings.find(key)) found.value = document::to_text(own->value);
+    // A setting that holds the server's own configuration, as JSON, overrides it.
+    for (const auto& [name, other] : component.settings.all()) {
+      if (document::to_text(other.value).find(key + "\":") != std::string::npos)
+        found = {fmt::format("{} in {}{}", key, prefix, name), ""};
+    }
+  }
+  if (budgets_s.contains(step.budget)) found.value = fmt::format("{:g}s", budgets_s.at(step.budget));
+  return found;
+}
+
+Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const History& history) {
+  RunEvidence run;
+  const std::string plan = CHAMBER_TRY(document::read_text(folder / "plan.json"));
+  run.plan = CHAMBER_TRY(language::plan_from_json(plan, "plan.json"));
+  const auto is_known = [](const language::LoadEntry& load) {
+    return language::standard_vocabulary().workload(*load.workload) != nullptr;
+  };
+  if (!std::ranges::all_of(run.plan.load, is_known)) CHAMBER_CHECK(use_services_of(run.plan.stack));
+  const auto saved = nlohmann::json::parse(std::ifstream(folder / kRunFile), nullptr, false);
+  if (!saved.is_object()) return fail(ErrorKind::kInput, "{} cannot be read", kRunFile);
+  const RunRecord record = CHAMBER_TRY(run_record_from_json(saved));
+  run.is_built_in = !record.platform && record.substrate != "attached";
+  run.budgets_s = saved_budget_values(folder);
+  for (const language::ResolvedComponent& component : run.plan.stack.components)
+    run.failovers[component.name] = CHAMBER_TRY(failover_steps_of(component.name));
+  for (const Event& event : history.events) add_evidence_of(event, seconds(event.at - history.origin), run);
+
+  const double until_s = seconds(history.complete_until - history.origin);
+  for (ServerLogs::Line& line : find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run))) {
+    const std::string node = line.source.substr(0, line.source.find('.'));
+    if (!has_skewed_clock(run, node)) run.lines.push_back({line.at_s, node, std::move(line.text)});
+  }
+  return run;
+}
+
+}  // namespace chamber
