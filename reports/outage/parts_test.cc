@@ -154,7 +154,7 @@ TEST_F(OutagePartsTest, VaultRoutesUntilItsStandbysKnowTheLeader) {
   refused.error = history_.intern("no active node");
   EXPECT_EQ(split("vault.register", 4, 8.5), "detection 2, election 1, routing 1, client 0.5");
   fault("skew_clock vault-2", 1, 30);
-  EXPECT_EQ(split("vault.register", 4, 8), "failover 3.25, routing 0.75");
+  EXPECT_EQ(split("vault.register", 4, 8.5), "failover 3.25, routing 0.75, client 0.5");
 }
 
 TEST_F(OutagePartsTest, AnOutageWithoutAFailoverWaitsForTheFault) {
