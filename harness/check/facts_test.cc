@@ -175,6 +175,18 @@ TEST(RolesChanged, IsInconclusiveWhenAnyFaultIsNotProven) {
   }
 }
 
+TEST(RolesChanged, ALaterUnprovenFaultDoesNotExcuseAMissedDeadline) {
+  HistoryBuilder builder;
+  builder.event(1, EventKind::kRoleChange, "role", "a");
+  builder.event(10, EventKind::kFaultStart, "pause a");
+  builder.event(11, EventKind::kFaultProved, "pause a");
+  builder.event(9000, EventKind::kFaultStart, "kill c");
+  builder.event(9001, EventKind::kFaultNotProved, "kill c");
+  RolesChangedOptions options{"role"};
+  options.within = std::chrono::seconds(5);
+  EXPECT_EQ(check_roles_changed(builder.history(), options).judgement, Judgement::kFail);
+}
+
 TEST(RolesChanged, FailsWhenAProvenFaultCausesNoFailoverInTime) {
   HistoryBuilder builder;
   const auto judge = [&](const RolesChangedOptions& options) {

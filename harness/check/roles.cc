@@ -116,6 +116,18 @@ std::vector<Failover> failovers_of(const History& history, const std::vector<Win
   return failovers;
 }
 
+// A fault that found no target names no node, so it may be missing from the failovers. It cannot excuse a deadline that
+// another fault on the holder had already missed.
+bool lacks_proof(const History& history, const std::vector<Failover>& failovers, const RolesChangedOptions& options) {
+  return std::ranges::any_of(history.events, [&](const Event& event) {
+    return event.kind == EventKind::kFaultNotProved && std::ranges::none_of(failovers, [&](const Failover& one) {
+             const Instant deadline = failover_deadline(history, *one.fault, options);
+             const bool missed = one.hits_holder() && (one.change == nullptr || one.change->at > deadline);
+             return missed && deadline < event.at && one.fault->what != event.subject;
+           });
+  });
+}
+
 // The periods in which a fault keeps the holder from answering that it has the role.
 std::vector<Window> holder_away(const History& history, std::string_view node, const RolesKeptOptions& options) {
   std::vector<Window> periods = disturbing_faults(history);
@@ -138,12 +150,11 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
     result.summary = "no fault started";
     return result;
   }
-  // A fault that found no target names no node, so it may be missing from the failovers.
-  bool can_tell = std::ranges::count(history.events, EventKind::kFaultNotProved, &Event::kind) == 0;
   std::string relapse;
   std::set<const Event*> in_time;
   std::map<const Event*, Duration> took;  // since the last fault before it
   const std::vector<Failover> failovers = failovers_of(history, faults, role);
+  bool can_tell = !lacks_proof(history, failovers, options);
   for (const auto& [cause, before, change] : failovers) {
     const Window& fault = *cause;
     const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));

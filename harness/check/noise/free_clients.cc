@@ -27,8 +27,9 @@ FreeClients with_free_clients(const History& history) {
   for (Operation operation : history.operations) {
     const std::vector<Instant>& ends = answers[operation.workload];
     const auto next = std::ranges::upper_bound(ends, operation.intended);
-    const bool answering = next != ends.end() && *next < operation.start;
-    if (operation.start - operation.intended <= kLate || !answering) {
+    const Instant waited_until = has_begun(history, operation) ? operation.start : operation.end;
+    const bool answering = next != ends.end() && *next < waited_until;
+    if (waited_until - operation.intended <= kLate || !answering) {
       free.history.operations.push_back(operation);
       continue;
     }

@@ -11,7 +11,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// 20 s of one operation every millisecond, too many for the writes to make a slice bad. Every `period_ms` one is a
+// 20 s of one operation every millisecond, too many for the writes to make a window bad. Every `period_ms` one is a
 // write, and those that `is_slow` picks take 120 ms. A fault ends at 4 s.
 History with_slow_writes(std::int64_t period_ms, const std::function<bool(std::int64_t)>& is_slow) {
   HistoryBuilder builder;
@@ -52,7 +52,7 @@ TEST(RecoveryOfKind, ABurstBesideAPauseOfTheLoadDoesNotDelayRecovery) {
 }
 
 TEST(RecoveryOfKind, AStrayFailureDoesNotExtendAnOutage) {
-  for (const std::int64_t stray : {7050, 8000, 12'000, 19'950}) {
+  for (const std::int64_t stray : {7500, 8000, 12'000, 19'950}) {
     const CheckResult result =
         recovery_in(with_slow_writes(50, [=](std::int64_t at) { return at < 6900 || at == stray; }));
     EXPECT_EQ(result.judgement, Judgement::kPass) << stray << ": " << result.summary;
@@ -92,7 +92,7 @@ TEST(RecoveryOfKind, AKindNeedNotFailThreeTimesInARow) {
 
 TEST(RecoveryOfKind, AKindThatStillMissesTheShareAtTheEndDoesNotPass) {
   const History history = with_slow_writes(200, [](std::int64_t at) { return at % 2000 < 600; });
-  EXPECT_EQ(recovery_in(history, 13'000).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(recovery_in(history, 13'000).judgement, Judgement::kFail);
   const History stray = with_slow_writes(50, [](std::int64_t at) { return at <= 17'900 || at == 19'950; });
   EXPECT_EQ(recovery_in(stray, 15'000).judgement, Judgement::kPass);
 }
@@ -104,7 +104,7 @@ TEST(RecoveryOfKind, AKindThatMissesTheShareAfterTheLimitDoesNotPass) {
   const auto until = [](std::int64_t end) {
     return with_slow_writes(100, [=](std::int64_t at) { return at < end && at % 500 == 0; });
   };
-  EXPECT_EQ(recovery_in(until(16'000), 8000).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(recovery_in(until(16'000), 8000).judgement, Judgement::kFail);
   EXPECT_EQ(recovery_in(until(12'000), 8000).judgement, Judgement::kPass);
 }
 
@@ -141,10 +141,10 @@ TEST(RecoveryOfKind, ScatteredFailuresOfAnotherKindExcuseNothing) {
   EXPECT_EQ(recovery_in(history).judgement, Judgement::kFail);
 }
 
-TEST(RecoveryOfKind, NamesTheKindThatWasNotBack) {
+TEST(RecoveryOfKind, ABurstAtTheEndIsNoPass) {
   const CheckResult result = recovery_in(with_slow_writes(10, [](std::int64_t at) { return at >= 19'970; }));
   EXPECT_EQ(result.judgement, Judgement::kInconclusive);
-  EXPECT_THAT(result.evidence, testing::Contains("write operations still failed or were slow when the load ended"));
+  EXPECT_THAT(result.summary, testing::StartsWith("not recovered when the load ended"));
 }
 
 TEST(RecoveryOfKind, MoreFailuresNeverShortenARecovery) {

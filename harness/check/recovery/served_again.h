@@ -1,5 +1,5 @@
-// Whether service comes back in the quiet periods between faults: from `within` after the last of them ended, until the
-// next begins, no client is refused. What the next fault met on its way is no refusal of the quiet period.
+// Whether service comes back in the quiet periods between faults: from `within` after the removal of the last of them
+// began, until the next begins, there is no downtime (service/downtime.h). A node's start is part of that time.
 //
 // A store that locks each key may owe more for a key than for the service: what held the lock was cut off, and the lock
 // lasts until it expires, while every other key is served. With `one_key_within` such keys are judged by themselves.
@@ -11,8 +11,6 @@
 #include <string>
 
 #include "harness/check/service/outage.h"
-#include "harness/check/verdict.h"
-#include "harness/history/history.h"
 
 namespace chamber {
 

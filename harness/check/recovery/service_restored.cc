@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/service/downtime.h"
 #include "harness/check/service/kinds.h"
-#include "harness/check/windows.h"
 
 namespace chamber {
 namespace {
@@ -18,12 +18,14 @@ class Restoration {
   Restoration(const History& history, const std::string& workload)
       : history_(history), probes_(probes_of(history, workload)) {
     result_.check = fmt::format("{} {}", kServiceRestored, workload);
-    for (const Operation* operation : operations_of(history, workload)) {
-      (operation->final ? final_reads_ : load_).push_back(operation);
-      if (operation->function == Function::kRead && operation->outcome == Outcome::kOk)
-        last_read_[{operation->key, operation->value}] = operation->start;
-    }
-    std::ranges::stable_sort(load_, {}, &Operation::intended);
+    final_reads_ = operations_of(history, workload);
+    load_ = load_in_order(final_reads_);
+    std::erase_if(final_reads_, [](const Operation* operation) { return !operation->final; });
+    // A majority is enough, and latency is not judged. A limit on a key that is still locked is for `served_again`.
+    open_ = downtime_by_stream(
+        history, {.workload = workload, .slower_than = Duration::max(), .window = 2 * kSustainedFor, .share = 0.51},
+        load_);
+    std::erase_if(open_, [](const Outage& period) { return period.end != Outage::End::kStillDown; });
   }
 
   CheckResult judge() && {
@@ -56,25 +58,6 @@ class Restoration {
     return last;
   }
 
-  // Most of the last second's operations were served, and at least five count. The majority tolerates a single key that
-  // is still locked; a limit on that is the job of `served_again`. Of a rare kind the last operation is enough.
-  [[nodiscard]] bool is_served_at_end(const Tried& operations) const {
-    constexpr std::size_t kLeastForMajority = 5;
-    const Instant last_second = operations.back()->intended - std::chrono::seconds(1);
-    std::size_t tried = 0;
-    std::size_t good = 0;
-    for (std::size_t i = operations.size(); i-- > 0;) {
-      const Operation* const operation = operations[i];
-      if (operation->intended < last_second) {
-        if (tried >= kLeastForMajority) break;
-        if (served(history_, *operations.back())) return true;
-      }
-      ++tried;
-      good += served(history_, *operation) ? 1 : 0;
-    }
-    return 2 * good > tried;
-  }
-
   void judge_kind(std::string_view kind, const Tried& operations) {
     const auto is_ok = [](const Operation* operation) { return operation->outcome == Outcome::kOk; };
     const Operation& last = *operations.back();
@@ -84,7 +67,7 @@ class Restoration {
     }
     // A rare named operation may have had its last turn before the service was back.
     if (last.label != 0 && last.intended < last_fault_removed() + kTimeToRecover && succeeded_after_load(last)) return;
-    if (is_served_at_end(operations)) {
+    if (std::ranges::none_of(open_, [&](const Outage& period) { return period.kind == kind; })) {
       judge_progress(kind, operations);
       judge_keys(kind, operations);
     } else {
@@ -124,32 +107,27 @@ class Restoration {
       report_failing("new connections", probes_);
   }
 
-  // A cas that was refused although a later read still found the value that it expected.
-  [[nodiscard]] bool is_refused_wrongly(const Operation& cas) const {
-    const auto read = last_read_.find({cas.key, cas.expected});
-    return cas.function == Function::kCas && read != last_read_.end() && read->second > cas.end;
-  }
-
   // Keys that never work again while the others do. One in ten is tolerated, as in `served_again`.
   void judge_keys(std::string_view kind, const Tried& operations) {
     constexpr std::size_t kKeysToOne = 10;
     const Instant late = last_fault_removed() + kTimeToRecover;
     std::map<std::uint64_t, Tried> failures;  // of each key, since its last success
     Instant last_success;
+    const auto is_stuck = [&](const Operation& one) { return history_.name(one.error) == kFalseConflict; };
     for (const Operation* operation : operations) {
       Tried& of_key = failures[operation->key];
       if (operation->outcome == Outcome::kOk) {
         of_key.clear();
         last_success = operation->intended;
-      } else if (served(history_, *operation) ? is_refused_wrongly(*operation)
-                                              : operation->intended < last_success + std::chrono::seconds(1)) {
+      } else if (is_stuck(*operation) ||
+                 (!served(history_, *operation) && operation->intended < last_success + std::chrono::seconds(1))) {
         if (operation->intended >= late) of_key.push_back(operation);
       }
     }
     const std::size_t keys = failures.size();
     std::erase_if(failures, [&](const auto& key) {
-      return std::ssize(key.second) < kLeastLateFailures ||
-             key.second.back()->intended < load_.back()->intended - 2 * kTimeToRecover;
+      if (key.second.empty() || key.second.back()->intended < load_.back()->intended - 2 * kTimeToRecover) return true;
+      return !is_stuck(*key.second.back()) && std::ssize(key.second) < kLeastLateFailures;
     });
     if (failures.size() < 2 || failures.size() * kKeysToOne <= keys) return;
     report(Judgement::kFail,
@@ -200,7 +178,7 @@ class Restoration {
   Tried probes_;
   Tried load_;  // by intended start
   Tried final_reads_;
-  std::map<std::pair<std::uint64_t, std::optional<std::int64_t>>, Instant> last_read_;  // by key and value
+  std::vector<Outage> open_;
   CheckResult result_;
 };
 

@@ -61,11 +61,11 @@ TEST(EachKind, StalledWritesAreAnOutage) {
   EXPECT_EQ(check_outage(history, {.workload = "w", .at_most = milliseconds(1000)}).judgement, Judgement::kFail);
 }
 
-TEST(EachKind, SustainedForCountsFromASuccessToTheNextFailure) {
+TEST(EachKind, SuccessesMustSpanSustainedFor) {
   const auto judge = [](int sustained_ms) {
     const History history = with_rare_writes([](std::int64_t at, Operation& operation, History& names) {
       writes_fail(2000, 4000)(at, operation, names);
-      writes_fail(6000, 8000)(at, operation, names);
+      writes_fail(7000, 9000)(at, operation, names);
     });
     return check_outage(history,
                         {.workload = "w", .at_most = milliseconds(3000), .sustained_for = milliseconds(sustained_ms)})
@@ -100,8 +100,16 @@ TEST(EachKind, RecoveryNeedsEveryKindBack) {
   EXPECT_EQ(recovery_within(30'000, three_last_tries), Judgement::kInconclusive);
 }
 
+TEST(EachKind, OneSuccessOfARareKindDoesNotEndItsOutage) {
+  const History history = with_rare_writes([](std::int64_t at, Operation& operation, History& names) {
+    if (at % 2000 == 0) writes_fail(2000, 10'000)(at, operation, names);
+  });
+  EXPECT_EQ(check_outage(history, {.workload = "w", .at_most = milliseconds(7900)}).judgement, Judgement::kFail);
+}
+
 TEST(EachKind, ShortOutagesAddUp) {
   const History history = with_rare_writes([](std::int64_t at, Operation& operation, History&) {
+    operation.function = Function::kRead;
     if (at < 16'000 && at % 2000 < 1000) operation.outcome = Outcome::kUnknown;
   });
   OutageOptions options{.workload = "w", .at_most = milliseconds(1500), .total = milliseconds(8100)};

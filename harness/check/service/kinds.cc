@@ -53,6 +53,49 @@ void add_stuck_conflicts(const OperationKind& kind, std::uint16_t conflict, std:
   }
 }
 
+// `all` are the operations of one key, by start.
+void add_false_conflicts(const std::vector<const Operation*>& all, std::uint16_t conflict,
+                         std::vector<const Operation*>& found) {
+  const auto may_change = [](const Operation* one) {
+    return one->function != Function::kRead && one->outcome != Outcome::kFail;
+  };
+  const Operation& last = *all.back();
+  const bool has_final_value = last.final && last.function == Function::kRead && last.outcome == Outcome::kOk;
+  const Operation* current = nullptr;  // the latest change, if it was acknowledged and overlapped no other
+  Instant settled = Instant::min();
+  auto next_change = std::ranges::find_if(all, may_change);
+  std::vector<std::vector<const Operation*>> runs(1);
+  for (const Operation* one : all) {
+    if (may_change(one)) {
+      current = one->outcome == Outcome::kOk && one->start > settled ? one : nullptr;
+      settled = std::max(settled, one->end);
+      next_change = std::find_if(next_change + 1, all.end(), may_change);
+    }
+    if (one->function != Function::kCas) continue;
+    if (one->outcome == Outcome::kOk && !runs.back().empty()) runs.emplace_back();
+    const bool is_last = next_change == all.end();
+    if (one->error != conflict || one->start <= settled || (!is_last && (*next_change)->start <= one->end)) continue;
+    const Operation* const witness = is_last && has_final_value ? &last : current;
+    if (witness != nullptr && witness->value == one->expected) runs.back().push_back(one);
+  }
+  for (const auto& run : runs) {
+    if (run.size() > 1) found.insert(found.end(), run.begin(), run.end());
+  }
+}
+
+std::vector<const Operation*> false_conflicts(const History& history, std::uint16_t conflict) {
+  std::map<std::pair<std::uint16_t, std::uint64_t>, std::vector<const Operation*>> keys;
+  for (const Operation& one : history.operations) {
+    if (one.function == Function::kCas && one.error == conflict) keys.try_emplace({one.workload, one.key});
+  }
+  for (const Operation& one : history.operations) {
+    if (const auto key = keys.find({one.workload, one.key}); key != keys.end()) key->second.push_back(&one);
+  }
+  std::vector<const Operation*> found;
+  for (const auto& [key, operations] : keys) add_false_conflicts(operations, conflict, found);
+  return found;
+}
+
 }  // namespace
 
 std::vector<OperationKind> kinds_of(const History& history, const std::vector<const Operation*>& operations) {
@@ -91,11 +134,16 @@ std::optional<History> with_stuck_conflicts_failed(const History& history) {
     std::ranges::stable_sort(operations, {}, &Operation::intended);
     for (const OperationKind& kind : kinds_of(history, operations)) add_stuck_conflicts(kind, *conflict, stuck);
   }
-  if (stuck.empty()) return std::nullopt;
+  const std::vector<const Operation*> wrong = false_conflicts(history, *conflict);
+  if (stuck.empty() && wrong.empty()) return std::nullopt;
   History marked = history;
-  const std::uint16_t error = marked.intern(kOnlyConflicts);
-  for (const Operation* operation : stuck)
-    marked.operations[static_cast<std::size_t>(operation - history.operations.data())].error = error;
+  const auto mark = [&](const std::vector<const Operation*>& operations, std::string_view name) {
+    const std::uint16_t error = marked.intern(name);
+    for (const Operation* operation : operations)
+      marked.operations[static_cast<std::size_t>(operation - history.operations.data())].error = error;
+  };
+  mark(wrong, kFalseConflict);
+  mark(stuck, kOnlyConflicts);
   return marked;
 }
 

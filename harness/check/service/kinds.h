@@ -24,8 +24,11 @@ struct OperationKind {
 
 // The error class of conflicts that came while nothing of their kind succeeded.
 inline constexpr std::string_view kOnlyConflicts = "only conflicts";
+// The class of a `cas` that was refused although the history shows that its expected value was current. It takes two on
+// a key without a successful `cas` between, because a lost write explains one.
+inline constexpr std::string_view kFalseConflict = "false conflict";
 
-// A copy in which such conflicts have that class, and so are not served; nothing if there are none. It takes 10
+// A copy in which such conflicts have their class, and so are not served; nothing if there are none. It takes 10
 // conflicts over a second without a success, and more where the kind has so many elsewhere that the run could be
 // chance. Refused credentials are left to credentials_live, which knows whether they were revoked.
 [[nodiscard]] std::optional<History> with_stuck_conflicts_failed(const History& history);

@@ -122,6 +122,30 @@ TEST_F(ServedMeansProgress, KeysThatRefuseEveryCasWithTheCurrentValueFail) {
   EXPECT_EQ(restored().judgement, Judgement::kFail);
 }
 
+// Plain writes go on, so no later read finds the value that a refused cas expected.
+class HalfTheKeysConflict : public ServedMeansProgress {
+ protected:
+  void add_register(std::int64_t expected_age) {
+    add(Function::kWrite, 25,
+        [](std::int64_t at, Operation& write) { write.key = static_cast<std::uint64_t>(at / 25 % 20); });
+    add(Function::kCas, 25, [&](std::int64_t at, Operation& cas) {
+      cas.key = static_cast<std::uint64_t>((at / 25 + 19) % 20);
+      cas.expected = at - expected_age;
+      if (at > 7000 && cas.key % 2 == 1) refuse(cas, kConflict);
+    });
+  }
+};
+
+TEST_F(HalfTheKeysConflict, FailsIfTheExpectedValueWasCurrent) {
+  add_register(25);
+  expect_all(Judgement::kFail);
+}
+
+TEST_F(HalfTheKeysConflict, PassesIfItWasOverwritten) {
+  add_register(525);
+  expect_all(Judgement::kPass);
+}
+
 TEST_F(ServedMeansProgress, MostNewConnectionsMustBeServedAtTheEnd) {
   add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
     if (at >= 6000 && at % 1500 != 0) refuse(probe, "status 503");

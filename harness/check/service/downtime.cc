@@ -1,0 +1,276 @@
+#include "harness/check/service/downtime.h"
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+#include "harness/check/exemptions.h"
+#include "harness/check/run_facts.h"
+#include "harness/check/service/kinds.h"
+#include "harness/history/begun.h"
+
+namespace chamber {
+namespace {
+
+struct TimedRequest {
+  Instant at;           // intended
+  Instant end;          // of an answer: less the usual latency
+  Instant next_answer;  // the first to this or a later request of its stream
+  bool failed = false;
+  bool slow = false;
+  [[nodiscard]] bool is_bad() const { return failed || slow; }
+};
+using RequestStream = std::vector<TimedRequest>;
+
+// Takes out of each request's time what is not the service's delay: its usual latency, and a wait inside chamber.
+class RequestTimer {
+ public:
+  RequestTimer(const History& history, const DowntimeRule& rule, std::vector<const Operation*> all,
+               const std::vector<const Operation*>& probes)
+      : history_(history), rule_(rule) {
+    all.insert(all.end(), probes.begin(), probes.end());
+    std::erase_if(all, [](const Operation* one) { return one->outcome != Outcome::kOk; });
+    learn(all, {Instant::min(), kNever, ""}, Instant::min(), kNever);
+    for (const Window& fault : fault_windows(history)) {
+      const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
+      if (proof != nullptr && is_of_kind(fault, "delay")) learn(all, fault, proof->at, removal_of(history, fault));
+    }
+    for (const Operation* one : all) {
+      if (!rule.slower_than && one->end - one->start <= usual(*one) + rule.patience)
+        prompt_answers_[one->function == Function::kConnect ? Kind() : kind_of(*one)].push_back(one->end);
+    }
+    for (auto& [kind, answers] : prompt_answers_) std::ranges::sort(answers);
+  }
+
+  [[nodiscard]] RequestStream stream_of(const std::vector<const Operation*>& operations) const {
+    RequestStream stream;
+    stream.reserve(operations.size());
+    for (const Operation* one : operations) {
+      if (!has_begun(history_, *one) && next_prompt_answer(*one) < one->end) continue;
+      TimedRequest request{one->intended, one->end == kNever ? one->start : one->end, kNever, true};
+      if (served(history_, *one)) {
+        const bool queued = one->start - one->intended > rule_.patience / 2;
+        const Instant asked = queued ? std::min(one->start, next_prompt_answer(*one)) : one->start;
+        request.next_answer = request.end = std::max(request.at, asked + (request.end - one->start) - usual(*one));
+        request.failed = rule_.slower_than && latency(*one) > *rule_.slower_than;
+        request.slow = !rule_.slower_than && request.end - request.at > rule_.patience;
+      }
+      stream.push_back(request);
+    }
+    for (std::size_t i = stream.size(); i-- > 1;)
+      stream[i - 1].next_answer = std::min(stream[i - 1].next_answer, stream[i].next_answer);
+    return stream;
+  }
+
+ private:
+  using Kind = std::pair<Function, std::uint16_t>;  // the default is a plain read, which is what a probe makes
+  static Kind kind_of(const Operation& one) { return {one.function, one.label}; }
+
+  void learn(const std::vector<const Operation*>& answered, const Window& applies, Instant from, Instant to) {
+    auto& of_kind = fastest_.emplace_back(applies, std::map<Kind, Duration>()).second;
+    for (const Operation* one : answered) {
+      if (one->start < from || one->end > to) continue;
+      Duration& fastest = of_kind.try_emplace(kind_of(*one), Duration::max()).first->second;
+      fastest = std::min(fastest, one->end - one->start);
+    }
+  }
+
+  [[nodiscard]] Duration usual(const Operation& one) const {
+    Duration most{};
+    for (const auto& [window, of_kind] : fastest_) {
+      const auto fastest = window.overlaps(one.start, one.end) ? of_kind.find(kind_of(one)) : of_kind.end();
+      if (fastest != of_kind.end()) most = std::max(most, fastest->second);
+    }
+    return most;
+  }
+
+  [[nodiscard]] Instant next_prompt_answer(const Operation& one) const {
+    const auto answers = prompt_answers_.find(kind_of(one));
+    if (answers == prompt_answers_.end() || answers->second.back() <= one.intended) return kNever;
+    return *std::ranges::upper_bound(answers->second, one.intended);
+  }
+
+  const History& history_;
+  const DowntimeRule& rule_;
+  std::vector<std::pair<Window, std::map<Kind, Duration>>> fastest_;  // in the run, and during each proven `delay`
+  std::map<Kind, std::vector<Instant>> prompt_answers_;
+};
+
+// The bad requests in groups of any size. One that does not count is a group of its own.
+std::vector<std::vector<std::size_t>> bad_groups(const RequestStream& stream, Duration window, double share) {
+  std::vector<bool> counts(stream.size());
+  for (std::size_t last = 0, first = 0, marked = 0, good = 0; last < stream.size(); ++last) {
+    good += stream[last].is_bad() ? 0 : 1;
+    while (first < last && stream[last].at - stream[first].at >= window) good -= stream[first++].is_bad() ? 0 : 1;
+    if (static_cast<double>(good) >= share * static_cast<double>(last - first + 1)) continue;
+    for (marked = std::max(marked, first); marked <= last; ++marked) counts[marked] = true;
+  }
+  std::vector<std::vector<std::size_t>> groups(1);
+  for (std::size_t i = 0, open = 0; i < stream.size(); ++i) {
+    if (!stream[i].is_bad()) continue;
+    const std::size_t next = groups[open].empty() ? i : groups[open].back() + 1;
+    if (counts[i] && (next == i || stream[i - 1].at - stream[next].at < window)) {
+      groups[open].push_back(i);
+    } else {
+      if (counts[i]) open = groups.size();
+      groups.push_back({i});
+    }
+  }
+  return groups;
+}
+
+struct DowntimeFinder {
+  const DowntimeRule& rule;
+  RequestStream load;
+  std::vector<Outage> found = {};
+
+  void add(const RequestStream& stream, const std::optional<std::string>& kind) {
+    constexpr std::size_t kLeastGroup = 3;
+    // With one node down some probes fail, so only an unbroken run of them counts.
+    const bool are_probes = kind == to_string(Function::kConnect);
+    for (const auto& group : bad_groups(stream, are_probes ? Duration::zero() : rule.window, rule.share)) {
+      if (group.size() >= kLeastGroup) {
+        add_failures(stream, group, kind);
+        add_stalls(stream, group, kind);
+      } else if (!are_probes) {
+        for (const std::size_t i : group) add_stray(stream[i]);
+      }
+    }
+  }
+
+  // The first answer to a request of any kind that was intended at this instant or later.
+  [[nodiscard]] Instant next_answer(Instant at) const {
+    const auto next = std::ranges::lower_bound(load, at, {}, &TimedRequest::at);
+    return next == load.end() ? kNever : next->next_answer;
+  }
+
+  [[nodiscard]] Instant relief(const TimedRequest& request) const {
+    const Instant any = next_answer(request.at);
+    return any == kNever ? request.end : std::max(any, std::min(request.end, request.next_answer));
+  }
+
+  [[nodiscard]] Outage::End end_after(Instant last_bad) const {
+    if (last_bad > load.back().at - std::min(rule.window, kSustainedFor)) return Outage::End::kStillDown;
+    return last_bad > load.back().at - rule.window ? Outage::End::kUnconfirmed : Outage::End::kRecovered;
+  }
+
+  void add_stray(const TimedRequest& request) {
+    Outage stray{request.at, next_answer(request.at), Outage::End::kRecovered, 1, request.failed ? 0U : 1U, {}, true};
+    if (stray.to > load.back().at + rule.patience) stray.end = Outage::End::kStillDown;
+    if (stray.to == kNever) stray.to = request.end;
+    if (request.failed || stray.length() > rule.patience) found.push_back(stray);
+  }
+
+  void add_failures(const RequestStream& stream, std::span<const std::size_t> group,
+                    const std::optional<std::string>& kind) {
+    Outage period{.from = kNever, .to = Instant::min(), .kind = kind};
+    for (std::size_t n = 0; n < group.size(); ++n) {
+      const TimedRequest& request = stream[group[n]];
+      if (!request.failed) continue;
+      ++period.failed;
+      period.from = std::min(period.from, request.at);
+      period.to = std::max({period.to, relief(request), stream[group[std::min(n + 1, group.size() - 1)]].at});
+      period.end = end_after(group[n] + 1 == stream.size() ? kNever : request.at);
+    }
+    if (period.failed > 0) found.push_back(period);
+  }
+
+  // Another stall starts where the answers to slow requests pause for longer than the requests did.
+  void add_stalls(const RequestStream& stream, std::span<const std::size_t> group,
+                  const std::optional<std::string>& kind) {
+    std::vector<Outage> stalls;
+    Instant answered = Instant::min();
+    for (const std::size_t i : group) {
+      const TimedRequest& request = stream[i];
+      if (request.failed) continue;
+      if (stalls.empty() || request.end - answered > request.at - stream[i - 1].at + rule.patience)
+        stalls.push_back({.from = request.at, .to = request.at, .kind = kind});
+      answered = std::max(answered, request.end);
+      Outage& stall = stalls.back();
+      stall.to = std::max(stall.to, stall.from + (request.end - request.at));
+      if (request.at < stall.to) stall.held_up = ++stall.failed;
+    }
+    const TimedRequest& last = stream[group.back()];
+    for (Outage& stall : stalls) {
+      stall.to = std::min(stall.to, last.next_answer);
+      stall.end = end_after(stall.to);
+      if (stall.length() > rule.patience) found.push_back(stall);
+    }
+  }
+};
+
+// Streams share requests, so the counts of periods that overlap are not added.
+void absorb(Outage& period, const Outage& later) {
+  const bool follows = later.from >= period.to && later.from > period.from;
+  const auto both = [&](std::uint64_t a, std::uint64_t b) { return follows ? a + b : std::max(a, b); };
+  const Duration longer_by = later.length() - period.length();
+  if (longer_by > kSustainedFor) period.kind = later.kind;
+  if (period.kind != later.kind && std::chrono::abs(longer_by) <= kSustainedFor && later.failed > period.failed)
+    period.kind.reset();
+  const std::uint64_t unserved = both(period.failed - period.held_up, later.failed - later.held_up);
+  period.held_up = both(period.held_up, later.held_up);
+  period.failed = unserved + period.held_up;
+  period.to = std::max(period.to, later.to);
+  period.end = std::max(period.end, later.end);
+  period.is_stray = period.is_stray && later.is_stray;
+}
+
+}  // namespace
+
+std::vector<const Operation*> load_in_order(std::vector<const Operation*> operations) {
+  std::erase_if(operations, [](const Operation* operation) { return operation->final; });
+  std::ranges::stable_sort(operations, {}, &Operation::intended);
+  return operations;
+}
+
+std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRule& rule,
+                                       const std::vector<const Operation*>& load) {
+  const std::vector<const Operation*> probes = load_in_order(probes_of(history, rule.workload));
+  const RequestTimer timer(history, rule, load, probes);
+  DowntimeFinder finder{rule, timer.stream_of(load)};
+  if (finder.load.empty()) return {};
+  for (const Which side : {Which::kReads, Which::kWrites}) {
+    if (rule.which != Which::kAll && rule.which != side) continue;
+    std::vector<const Operation*> own = load;
+    std::erase_if(own, [&](const Operation* operation) { return !is(*operation, side); });
+    const std::vector<OperationKind> kinds = kinds_of(history, own);
+    for (const OperationKind& kind : kinds) finder.add(timer.stream_of(kind.operations), kind.name);
+    if (kinds.size() > 1) finder.add(timer.stream_of(own), {});
+  }
+  if (rule.which == Which::kAll) finder.add(finder.load, {});
+  if (rule.slower_than) return std::move(finder.found);  // the load's latency limit does not fit a new connection
+  RequestStream connections = timer.stream_of(probes);
+  if (rule.which == Which::kWrites) {
+    // A probe reads, so its failure says nothing about writes while the load's reads are down too.
+    for (const Outage& reads : downtime_by_stream(history, {rule.workload, Which::kReads, rule.patience}, load)) {
+      if (reads.kind == to_string(Function::kConnect)) continue;
+      auto probe = std::ranges::lower_bound(connections, reads.from, {}, &TimedRequest::at);
+      for (; probe != connections.end() && probe->at <= reads.to; ++probe) probe->failed = probe->slow = false;
+    }
+  }
+  // A slow probe was served, so it does not join the failures around it.
+  RequestStream answered = connections;
+  std::erase_if(answered, [](const TimedRequest& probe) { return probe.failed; });
+  for (TimedRequest& probe : connections) probe.slow = false;
+  for (const auto* stream : {&connections, &answered}) finder.add(*stream, std::string(to_string(Function::kConnect)));
+  return std::move(finder.found);
+}
+
+std::vector<Outage> union_of(std::vector<Outage> periods, Duration window) {
+  std::ranges::stable_sort(periods, {}, &Outage::from);
+  std::vector<Outage> united;
+  Instant joins_until = Instant::min();
+  for (const Outage& period : periods) {
+    const bool joins = !period.is_stray && period.from < joins_until;
+    while (joins && united.back().is_stray) united.pop_back();
+    if (joins || (!united.empty() && period.from <= united.back().to)) {
+      absorb(united.back(), period);
+    } else {
+      united.push_back(period);
+    }
+    if (!period.is_stray) joins_until = std::max(joins_until, period.to + window);
+  }
+  return united;
+}
+
+}  // namespace chamber

@@ -1,0 +1,59 @@
+// The one definition of downtime, for `outage`, `recovery`, `served_again`, `service restored` and the reports.
+//
+// Requests are taken by intended start: all together, each kind (kinds.h), the reads, the writes and the probes.
+// 1. A request is bad if it failed or was slow. It counts if it lies in a window that misses the share.
+// 2. Three or more that count form a group, which ends where the requests between them span a window.
+// 3. A group is down from its first failure until its last is relieved: that request has ended or a later one of its
+//    stream was served, and a later one of any kind was served.
+// 4. It is also down from the start of each stall for the longest wait in that stall, but not beyond the relief of its
+//    last request. So neither a backlog that drains nor one request that hangs on prolongs an outage.
+// 5. Any other bad request is a stray. It is down only until a later request of any kind is served.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/check/windows.h"
+#include "harness/history/history.h"
+
+namespace chamber {
+
+inline constexpr Duration kSustainedFor = std::chrono::milliseconds(500);
+inline constexpr Duration kDowntimePatience = std::chrono::milliseconds(500);
+
+struct DowntimeRule {
+  std::string workload = {};
+  Which which = Which::kAll;
+  Duration patience = kDowntimePatience;     // a request is slow if it takes this much longer than its kind's fastest
+  std::optional<Duration> slower_than = {};  // replaces `patience`: a request with a higher latency counts as failed
+  Duration window = kSustainedFor;
+  double share = 0.95;
+};
+
+struct Outage {
+  // From the best to the worst. kUnconfirmed: served from `to` on, but the load ended within a window.
+  enum class End : std::uint8_t { kRecovered, kUnconfirmed, kStillDown };
+
+  Instant from;
+  Instant to;
+  End end = End::kRecovered;
+  std::uint64_t failed = 0;  // or were held up
+  std::uint64_t held_up = 0;
+  std::optional<std::string> kind = {};  // only this kind of operation was down for the whole time; none: any kind
+  bool is_stray = false;
+  [[nodiscard]] Duration length() const { return to - from; }
+};
+
+// Without the final reads, by intended start.
+[[nodiscard]] std::vector<const Operation*> load_in_order(std::vector<const Operation*> operations);
+
+// The periods of every stream, which overlap. `load` comes from load_in_order().
+[[nodiscard]] std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRule& rule,
+                                                     const std::vector<const Operation*>& load);
+
+// Their union, in order of time. It includes gaps shorter than `window`, except beside a stray.
+[[nodiscard]] std::vector<Outage> union_of(std::vector<Outage> periods, Duration window);
+
+}  // namespace chamber

@@ -1,0 +1,214 @@
+// Histories whose downtime is known, and the properties of its definition.
+#include "harness/check/service/downtime.h"
+
+#include <gtest/gtest.h>
+
+#include "harness/check/recovery/recovery.h"
+#include "harness/check/recovery/served_again.h"
+#include "harness/check/service/outage.h"
+#include "harness/check/testing/made_up_load.h"
+#include "harness/history/begun.h"
+
+namespace chamber::downtime_test {
+namespace {
+
+using Load = MadeUpLoad;
+
+CheckResult judged(const Load& load, Which which = Which::kAll) {
+  return check_outage(load.history, {.workload = "w", .which = which, .at_most = Load::span(2)});
+}
+
+double longest(const Load& load, Which which = Which::kAll) {
+  return judged(load, which).budget.value().observed;
+}
+
+double recovery(const Load& load) {
+  const RecoveryOptions options{
+      .workload = "w", .slower_than = Load::span(0.25), .at_most = Load::span(3), .least_operations = 1};
+  return check_recovery(load.history, options).budget.value().observed;
+}
+
+Load::Filter one_in(std::uint32_t count) {
+  return [=](const Operation& one) { return one.process % count == 0; };
+}
+
+TEST(Downtime, ABacklogBelongsToTheRecovery) {
+  for (const double busy : {0.0, 0.3, 0.7}) {
+    const Load load = Load(10).stall(6, 10, busy);
+    EXPECT_NEAR(longest(load), 4, 0.1) << busy;
+    EXPECT_NEAR(recovery(load), 3.75 / (1 - busy) - 3.75, 0.15) << busy;
+  }
+}
+
+TEST(Downtime, ASecondStallInTheBacklogCounts) {
+  const auto outages = find_outages(Load(50).stall(5, 9, 0.7).stall(16, 17.5, 0.7).history, {.workload = "w"});
+  ASSERT_EQ(outages.size(), 2U);
+  EXPECT_NEAR(seconds(outages[0].length()), 4, 0.02);
+  EXPECT_NEAR(seconds(outages[1].to - Load::at(16)), 1.5, 0.02);
+}
+
+TEST(Downtime, ATrickleOfAnswersDoesNotEndIt) {
+  EXPECT_GT(longest(Load(200).stall(5, 13, 0, std::not_fn(one_in(37)))), 7.4);
+  const auto at_a_twentieth = [](Operation& one) {
+    one.end = std::min(Load::at(13), one.end + 19 * (one.start - Load::at(5)));
+  };
+  EXPECT_GT(longest(Load(200).change(5, 13, Load::every, at_a_twentieth)), 7.4);
+}
+
+TEST(Downtime, RequestsThatHangOnTheOldLeaderDoNotProlongIt) {
+  EXPECT_NEAR(longest(Load(50).slow(5, 5.2, 15).refuse(5.2, 8)), 3, 0.03);
+}
+
+TEST(Downtime, ASlowServerAndAProvenDelayAreNone) {
+  EXPECT_EQ(longest(Load(20).slow(0, 40, 3)), 0);
+  EXPECT_EQ(longest(Load(20, 2, "delay a").slow(5, 10, 0.9)), 0);
+  EXPECT_NEAR(longest(Load(20, 2, "delay a").slow(5, 10, 0.9).stall(7, 10)), 3, 0.06);
+  EXPECT_NEAR(longest(Load(20).slow(5, 10, 0.9)), 0.9, 0.05) << "nobody was answered for that long, once";
+}
+
+TEST(Downtime, ALowLimitSeesAShortStall) {
+  const Load load = Load(100).stall(5, 5.4);
+  EXPECT_EQ(longest(load), 0);
+  EXPECT_EQ(check_outage(load.history, {.workload = "w", .at_most = Load::span(0.2)}).judgement, Judgement::kFail);
+}
+
+TEST(Downtime, FailedReadsDoNotExplainFailedWrites) {
+  const auto before_a_write = [](const Operation& one) { return one.process % 60 == 58; };
+  EXPECT_GT(longest(Load(100, 60).refuse(5, 25, Load::writes).refuse(5, 25, before_a_write)), 19);
+}
+
+TEST(Downtime, StraysDoNotProlongItAtAnyRate) {
+  for (const std::uint32_t rate : {20U, 200U, 2000U}) {
+    EXPECT_NEAR(longest(Load(rate).refuse(5, 7).refuse(7, 25, one_in(99))), 2, 0.5) << rate;
+    EXPECT_NEAR(recovery(Load(rate).refuse(5, 11).slow(25, 25 + 1.5 / rate, 0.3)), 1, 0.06) << rate;
+  }
+}
+
+TEST(Downtime, FinalReadsAreNoService) {
+  Load load(20);
+  load.change(0, 40, std::not_fn(Load::writes), [](Operation& read) { read.final = true; });
+  EXPECT_EQ(judged(load, Which::kReads).judgement, Judgement::kInconclusive);
+}
+
+TEST(Downtime, ServedAgainAndRecoveryIncludeTheStartOfTheNode) {
+  const Load load = Load(20).refuse(5, 13.2);
+  const CheckResult again = check_served_again(load.history, {.outage = {.workload = "w"}, .within = Load::span(2)});
+  EXPECT_EQ(again.judgement, Judgement::kFail);
+  EXPECT_DOUBLE_EQ(again.budget->observed, 3.2);
+  EXPECT_DOUBLE_EQ(recovery(load), 3.2);
+}
+
+TEST(Downtime, AWaitInsideChamberCountsOnlyIfTheServerDoesNotAnswer) {
+  const auto waiting = [](const Load::Filter& only) -> Load {
+    return Load(50).slow(5, 13, 2, only).refuse(5, 13, only, kPoolExhausted);
+  };
+  EXPECT_EQ(longest(waiting(std::not_fn(one_in(5)))), 0);
+  EXPECT_NEAR(longest(waiting(Load::every)), 8, 0.05);
+  EXPECT_NEAR(longest(waiting(Load::writes)), 8, 0.05);
+  EXPECT_NEAR(longest(waiting(std::not_fn(one_in(5))).slow(5, 13, 1.9)), 8, 0.05) << "slow answers hold the pool";
+  const auto starts_late = [](Operation& one) {
+    one.start += Load::span(3);
+    one.end += Load::span(3);
+  };
+  EXPECT_EQ(longest(Load(50).change(5, 13, one_in(3), starts_late)), 0);
+}
+
+void for_random_cases(const std::function<void(Random&)>& test) {
+  for (const std::uint64_t seed : test_seeds()) {
+    Random random(seed);
+    for (int round = 0; round < kTwinRounds / 200 && !testing::Test::HasFailure(); ++round) {
+      SCOPED_TRACE(testing::Message() << "seed " << seed << ", round " << round);
+      test(random);
+    }
+  }
+}
+
+// Refuses, slows or stalls all requests, the writes or a random part, for up to 6 s.
+void worsen(Load& load, Random& random, bool only_refuse = false) {
+  const double from = 3 + 15 * random.unit();
+  const double to = from + 6 * random.unit();
+  const double part = random.unit();
+  const std::vector<Load::Filter> filters = {Load::every, Load::writes,
+                                             [&](const Operation&) { return random.chance(part); }};
+  const Load::Filter& only = filters[random.below(filters.size())];
+  const std::uint64_t how = only_refuse ? 0 : random.below(3);
+  if (how == 0) load.refuse(from, to, only);
+  if (how == 1) load.slow(from, to, 3 * random.unit(), only);
+  if (how == 2) load.stall(from, to, 0.6 * random.unit(), only);
+}
+
+Load troubled(Random& random, bool only_refuse = false) {
+  const auto rate = static_cast<std::uint32_t>(2 + random.below(60));
+  Load load(rate, static_cast<std::uint32_t>(2 + random.below(rate)));
+  for (std::uint64_t left = 1 + random.below(3); left > 0; --left) worsen(load, random, only_refuse);
+  return load;
+}
+
+TEST(DowntimeProperty, IsNeverShorterThanASilence) {
+  for_random_cases([](Random& random) {
+    const Load load = troubled(random);
+    std::vector<Instant> answers = {Instant()};
+    for (const Operation& one : load.history.operations) {
+      if (one.outcome == Outcome::kOk) answers.push_back(one.end);
+    }
+    std::ranges::sort(answers);
+    double silence = 0;
+    for (const Operation& one : load.history.operations) {
+      const auto next = std::ranges::upper_bound(answers, one.intended);
+      if (next != answers.end()) silence = std::max(silence, seconds(*next - one.intended) - Load::kFast);
+    }
+    EXPECT_GE(std::max(longest(load), seconds(kDowntimePatience)), silence - 1e-6);
+  });
+}
+
+TEST(DowntimeProperty, AWorseHistoryNeverShortensARecovery) {
+  for_random_cases([](Random& random) {
+    Load load = troubled(random);
+    const double before = recovery(load);
+    worsen(load, random);
+    EXPECT_GE(recovery(load), before);
+  });
+}
+
+TEST(DowntimeProperty, AWorseHistoryNeverShortensAnOutageOfFailures) {
+  for_random_cases([](Random& random) {
+    Load load = troubled(random, true);
+    const double before = longest(load);
+    worsen(load, random);
+    EXPECT_GE(longest(load), before);
+  });
+}
+
+// This holds for each stall, not for two in a row: later answers can turn those into one stall and its backlog.
+TEST(DowntimeProperty, AWorseHistoryNeverShortensAStall) {
+  for_random_cases([](Random& random) {
+    const double length = 1 + 5 * random.unit();
+    Load load = Load(20).stall(10, 10 + length, 0, random.chance(0.5) ? Load::every : Load::writes);
+    const double before = longest(load);
+    for (int i = 0; i < 3; ++i) worsen(load, random);
+    EXPECT_GE(longest(load), before - 0.1) << "one interval between writes";
+  });
+}
+
+TEST(DowntimeProperty, AllIsNeverBetterThanOneKind) {
+  for_random_cases([](Random& random) {
+    const Load load = troubled(random);
+    EXPECT_GE(longest(load), std::max(longest(load, Which::kReads), longest(load, Which::kWrites)));
+  });
+}
+
+TEST(DowntimeProperty, RateAndShiftChangeItByAboutOneInterval) {
+  for_random_cases([](Random& random) {
+    const auto rate = static_cast<std::uint32_t>(2 + random.below(100));
+    const double from = 10 + 3 * random.unit();
+    const double to = from + 2 + 5 * random.unit();
+    const double interval = 2.0 / rate + Load::kFast;  // of one kind
+    EXPECT_NEAR(longest(Load(rate).refuse(from, to)), to - from, interval);
+    EXPECT_NEAR(recovery(Load(rate).refuse(from, to)), to - 10, interval);
+    EXPECT_NEAR(longest(Load(rate).stall(from, to, 0.9 * random.unit())), to - from, interval);
+    EXPECT_NEAR(longest(Load(rate).stall(from, to).time_out(0.1 + 3 * random.unit())), to - from, interval);
+  });
+}
+
+}  // namespace
+}  // namespace chamber::downtime_test
