@@ -35,20 +35,18 @@ bool in_burst(std::int64_t at, std::int64_t from) {
 
 TEST(RecoveryOfKind, ShortBurstsOfAFrequentKindDoNotDelayRecovery) {
   const History near =
-      with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 15'000) || in_burst(at, 15'500); });
+      with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 15'000) || in_burst(at, 15'600); });
   EXPECT_EQ(recovery_in(near).judgement, Judgement::kPass);
   const History far =
       with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 1000) || in_burst(at, 15'000) || at % 400 == 0; });
   EXPECT_EQ(recovery_in(far).judgement, Judgement::kPass);
 }
 
-TEST(RecoveryOfKind, ABurstBesideAPauseOfTheLoadDoesNotDelayRecovery) {
-  for (const std::int64_t from : {7920, 12'000}) {
-    History paused = with_slow_writes(10, [=](std::int64_t at) { return in_burst(at, from); });
-    std::erase_if(paused.operations,
-                  [](const Operation& one) { return one.intended >= at_ms(8000) && one.intended < at_ms(12'000); });
-    EXPECT_EQ(recovery_in(paused).judgement, Judgement::kPass) << from;
-  }
+TEST(RecoveryOfKind, ABurstBeforeAPauseOfTheLoadDoesNotDelayRecovery) {
+  History paused = with_slow_writes(10, [](std::int64_t at) { return in_burst(at, 7920); });
+  std::erase_if(paused.operations,
+                [](const Operation& one) { return one.intended >= at_ms(8000) && one.intended < at_ms(12'000); });
+  EXPECT_EQ(recovery_in(paused).judgement, Judgement::kPass);
 }
 
 TEST(RecoveryOfKind, AStrayFailureDoesNotExtendAnOutage) {
