@@ -53,7 +53,7 @@ class RequestTimer {
         const Instant asked = queued ? std::min(one->start, next_prompt_answer(*one)) : one->start;
         request.next_answer = request.end = std::max(request.at, asked + (request.end - one->start) - usual(*one));
         request.failed = rule_.slower_than && latency(*one) > *rule_.slower_than;
-        request.slow = !rule_.slower_than && request.end - request.at > rule_.patience;
+        request.slow = !rule_.slower_than && request.end - request.at > patience(*one);
       }
       stream.push_back(request);
     }
@@ -64,7 +64,9 @@ class RequestTimer {
 
  private:
   using Kind = std::pair<Function, std::uint16_t>;  // the default is a plain read, which is what a probe makes
-  static Kind kind_of(const Operation& one) { return {one.function, one.label}; }
+  static Kind kind_of(const Operation& one) {
+    return {one.function, one.function == Function::kConnect ? 0 : one.label};
+  }
 
   void learn(const std::vector<const Operation*>& answered, const Window& applies, Instant from, Instant to) {
     auto& of_kind = fastest_.emplace_back(applies, std::map<Kind, Duration>()).second;
@@ -75,10 +77,17 @@ class RequestTimer {
     }
   }
 
-  [[nodiscard]] Duration usual(const Operation& one) const {
+  [[nodiscard]] Duration usual(const Operation& one) const { return fastest_during(one, kind_of(one), 0); }
+
+  // Over a delayed link, a request that must open a connection takes many round trips more.
+  [[nodiscard]] Duration patience(const Operation& one) const {
+    return rule_.patience + fastest_during(one, {Function::kConnect, 0}, 1);
+  }
+
+  [[nodiscard]] Duration fastest_during(const Operation& one, Kind kind, std::size_t first_window) const {
     Duration most{};
-    for (const auto& [window, of_kind] : fastest_) {
-      const auto fastest = window.overlaps(one.start, one.end) ? of_kind.find(kind_of(one)) : of_kind.end();
+    for (const auto& [window, of_kind] : std::span(fastest_).subspan(first_window)) {
+      const auto fastest = window.overlaps(one.start, one.end) ? of_kind.find(kind) : of_kind.end();
       if (fastest != of_kind.end()) most = std::max(most, fastest->second);
     }
     return most;
@@ -203,10 +212,11 @@ struct DowntimeFinder {
 void absorb(Outage& period, const Outage& later) {
   const bool follows = later.from >= period.to && later.from > period.from;
   const auto both = [&](std::uint64_t a, std::uint64_t b) { return follows ? a + b : std::max(a, b); };
-  const Duration longer_by = later.length() - period.length();
-  if (longer_by > kSustainedFor) period.kind = later.kind;
-  if (period.kind != later.kind && std::chrono::abs(longer_by) <= kSustainedFor && later.failed > period.failed)
+  if (later.length() > 2 * period.length()) {
+    period.kind = later.kind;
+  } else if (2 * later.length() >= period.length() && later.kind != period.kind && later.failed > period.failed) {
     period.kind.reset();
+  }
   const std::uint64_t unserved = both(period.failed - period.held_up, later.failed - later.held_up);
   period.held_up = both(period.held_up, later.held_up);
   period.failed = unserved + period.held_up;

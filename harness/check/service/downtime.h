@@ -41,7 +41,7 @@ struct Outage {
   End end = End::kRecovered;
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
-  std::optional<std::string> kind = {};  // only this kind of operation was down for the whole time; none: any kind
+  std::optional<std::string> kind = {};  // only this kind was down for most of the time; none: any kind
   bool is_stray = false;
   [[nodiscard]] Duration length() const { return to - from; }
 };

@@ -66,6 +66,24 @@ TEST(Downtime, ASlowServerAndAProvenDelayAreNone) {
   EXPECT_NEAR(longest(Load(20).slow(5, 10, 0.9)), 0.9, 0.05) << "nobody was answered for that long, once";
 }
 
+TEST(Downtime, OpeningAConnectionOverADelayedLinkIsNone) {
+  Load load = Load(40, 2, "delay a").slow(5, 10, 0.49).slow(5.1, 6, 1.12);
+  EXPECT_GT(longest(load), 0.6);
+  Operation& probe = load.history.probes.emplace_back(load.history.operations[280]);
+  probe.function = Function::kConnect;
+  probe.end = probe.start + Load::span(0.66);
+  EXPECT_EQ(longest(load), 0);
+}
+
+TEST(Downtime, NamesAKindOnlyIfOthersWereServed) {
+  const auto kind = [](const Load& load) { return find_outages(load.history, {.workload = "w"}).at(0).kind; };
+  EXPECT_EQ(kind(Load(20).refuse(5, 9, Load::writes)), "write");
+  EXPECT_EQ(kind(Load(20).stall(5, 9, 0, Load::writes)), "write");
+  EXPECT_EQ(kind(Load(20).refuse(5, 9)), std::nullopt);
+  EXPECT_EQ(kind(Load(20).stall(5, 9).time_out(2)), std::nullopt);
+  EXPECT_EQ(kind(Load(20, 1).refuse(5, 9)), std::nullopt);
+}
+
 TEST(Downtime, ALowLimitSeesAShortStall) {
   const Load load = Load(100).stall(5, 5.4);
   EXPECT_EQ(longest(load), 0);

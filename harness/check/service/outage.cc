@@ -58,7 +58,14 @@ std::vector<Outage> find_downtime(const History& history, const OutageOptions& o
   const Duration limit = options.at_most.value_or(kDowntimePatience);
   rule.patience = options.patience.value_or(std::clamp(limit, kDowntimePatience / 5, kDowntimePatience));
   if (rule.window > kSustainedFor) rule.share = 1;
-  return union_of(downtime_by_stream(history, rule, load_in_order(operations)), rule.window);
+  const std::vector<const Operation*> load = load_in_order(operations);
+  std::vector<Outage> outages = union_of(downtime_by_stream(history, rule, load), rule.window);
+  for (const OperationKind& kind : kinds_of(history, load)) {
+    for (Outage& outage : outages) {
+      if (outage.kind == kind.name && kind.operations.size() == load.size()) outage.kind.reset();
+    }
+  }
+  return outages;
 }
 
 std::string name_of_outage(const OutageOptions& options) {
