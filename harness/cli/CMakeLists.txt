@@ -29,7 +29,8 @@ set_tests_properties(selftest.mutants PROPERTIES LABELS scenario TIMEOUT 300 RUN
 # The short form: what no check may miss. `chamber selftest` has them all.
 add_test(NAME selftest.quick COMMAND chamber --runs "${CMAKE_BINARY_DIR}/selftest-runs" selftest --quick)
 set_tests_properties(selftest.quick PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON)
-add_test(NAME attach.admission COMMAND python3 "${CMAKE_CURRENT_SOURCE_DIR}/attach/admission_test.py" $<TARGET_FILE:chamber>)
+add_test(NAME attach.admission COMMAND python3 -m harness.cli.attach.admission_itest $<TARGET_FILE:chamber>
+  WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(attach.admission PROPERTIES LABELS itest TIMEOUT 300)
 target_compile_definitions(chamber_cli_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>")
 add_dependencies(chamber_cli_itests chamber)

@@ -1,4 +1,4 @@
-"""The commands agree on what may run, with a kubectl that reaches no cluster: admission_test.py CHAMBER"""
+"""The commands agree on what may run, with a kubectl that reaches no cluster: admission_itest.py CHAMBER"""
 
 import json
 import os
