@@ -322,6 +322,8 @@ void add_attach_commands(CLI::App& app, Arguments& a) {
   grants->add_option("--group", a.attach.groups, "The same for a group (default: chamber-users)")
       ->type_name("TEXT")
       ->allow_extra_args(false);
+  grants->add_flag("--remove", a.attach.remove, "Print a script that takes the grants back")
+      ->excludes("--user", "--group");
   CLI::App* const stop = verb("stop", "End all faults, and block runs");
   CLI::Option* const lift = stop->add_flag("--lift", a.attach.lift, "Allow runs again, scheduled ones too");
   stop->add_option("--reason", a.attach.reason, "What blocked runs will print")->type_name("TEXT")->excludes(lift);

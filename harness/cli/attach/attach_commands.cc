@@ -14,7 +14,9 @@ namespace chamber {
 namespace {
 
 Result<std::string> grants_text(const attach::AttachFile& file, const AttachOptions& options) {
-  if (!options.component.empty()) return attach::component_grants(file, definitions(), options.component);
+  const attach::Script script = options.remove ? attach::Script::kRemove : attach::Script::kGrant;
+  if (!options.component.empty()) return attach::component_grants(file, definitions(), options.component, script);
+  if (options.remove) return attach::kubernetes_removal(file, definitions());
   attach::Testers testers{options.users, options.groups};
   if (testers.users.empty() && testers.groups.empty()) testers.groups = {"chamber-users"};
   return attach::kubernetes_grants(file, definitions(), testers);

@@ -13,6 +13,7 @@ struct AttachOptions {
   std::string component;  // grants: empty for Kubernetes
   std::vector<std::string> users;
   std::vector<std::string> groups;
+  bool remove = false;
   bool lift = false;  // stop
   std::string reason;
   std::string cron;  // schedule

@@ -49,7 +49,10 @@ std::string why_level_refused(const AttachedPlatform& platform, attach::Level le
     return fmt::format("your {} has hostNetwork, so a fault container could harm its whole Kubernetes node",
                        found.component);
   const auto standard = platform.survey.pod_security.find(name_space);
-  if (standard == platform.survey.pod_security.end()) return "";
+  if (standard == platform.survey.pod_security.end()) {
+    const auto refused = platform.grants.why_no_fault_containers.find(found.component);
+    return refused == platform.grants.why_no_fault_containers.end() ? "" : refused->second;
+  }
   return fmt::format(
       "the Pod Security Standard `{}` of the namespace {} forbids fault containers; the faults of `faults: api` need "
       "none",
@@ -147,6 +150,7 @@ std::string why_fault_refused(const AttachedPlatform& platform, const std::strin
 }
 
 std::string why_not_attached(const AttachedPlatform& platform, language::Plan plan, PlanTimes times) {
+  if (!platform.grants.why_unsafe.empty()) return platform.grants.why_unsafe;
   if (std::string why = why_parts_refused(platform, plan); !why.empty()) return why;
   const TeamPlatform team = platform.team();
   if (std::string why = why_not_on(team, plan); !why.empty()) return why;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "fixtures/attach/consent.h"
+#include "fixtures/attach/grants.h"
 #include "fixtures/registry/registry.h"
 
 namespace chamber {
@@ -17,7 +18,11 @@ Result<AttachedCluster> AttachedCluster::open(attach::AttachFile file) {
 
 Result<AttachedPlatform> AttachedPlatform::examine(AttachedCluster cluster) {
   attach::Survey found = CHAMBER_TRY(attach::survey(cluster.api, cluster.file, definitions()));
-  return AttachedPlatform{std::move(cluster), std::move(found)};
+  const attach::Api impersonating =
+      cluster.kubectl ? attach::api_through(cluster.kubectl->as(attach::account_name(cluster.file))) : attach::Api();
+  attach::GrantsCheck checked = CHAMBER_TRY(attach::check_grants(cluster.api, impersonating, cluster.file, found));
+  found.remarks.insert(found.remarks.begin(), checked.warnings.begin(), checked.warnings.end());
+  return AttachedPlatform{std::move(cluster), std::move(found), std::move(checked)};
 }
 
 TeamPlatform AttachedPlatform::team() const {

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "fixtures/attach/grants_check.h"
 #include "fixtures/attach/home.h"
 #include "fixtures/attach/survey.h"
 #include "harness/session/platform/team_platform.h"
@@ -22,6 +23,7 @@ struct AttachedCluster {
 struct AttachedPlatform {
   AttachedCluster cluster;
   attach::Survey survey;
+  attach::GrantsCheck grants;
 
   // kInput when a namespace does not consent.
   [[nodiscard]] static Result<AttachedPlatform> examine(AttachedCluster cluster);

@@ -31,6 +31,24 @@ Wait admission_wait(std::string what, Deadline deadline, const std::stop_token& 
           .pause_longest = std::chrono::milliseconds(500)};
 }
 
+// Whether a later fault on the same component needs a fault container.
+bool needs_agents_after(const language::Plan& plan, std::size_t first) {
+  for (std::size_t i = first + 1; i < plan.faults.size(); ++i) {
+    const language::FaultEntry& fault = plan.faults[i];
+    if (component_hit_by(fault) == component_hit_by(plan.faults[first]) && !attach::agents_for(*fault.kind).empty())
+      return true;
+  }
+  return false;
+}
+
+std::vector<std::string> component_nodes(const Substrate& substrate, const std::string& component) {
+  std::vector<std::string> names;
+  for (const NodeSpec& node : substrate.nodes()) {
+    if (node.component == component) names.push_back(node.name);
+  }
+  return names;
+}
+
 }  // namespace
 
 Result<void> BlastRadius::prepare(const language::Plan& plan) {
@@ -58,6 +76,8 @@ Result<void> BlastRadius::prepare(const language::Plan& plan) {
       std::ranges::copy(attach::agents_for(*other.kind), std::inserter(kinds, kinds.end()));
     }
     CHAMBER_CHECK(substrate_.agents().start(node, {kinds.begin(), kinds.end()}, stop_));
+    if (needs_agents_after(plan, i))
+      CHAMBER_CHECK(substrate_.agents().try_image(component_nodes(substrate_, component), stop_));
   }
   return {};
 }
