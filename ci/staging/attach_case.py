@@ -17,13 +17,14 @@ from pathlib import Path
 from typing import Any
 
 from . import image
-from .cluster import Cluster
-from .commands import eventually, require, run
+from .cluster import Call, Cluster
+from .commands import StagingError, eventually, require, run
 from .owner import HOME, Owner, differences
 from .running import Command
 
 ROOT = Path(__file__).resolve().parents[2]
 NAMESPACES = {"vault": "vault", "postgres": "database", "objectstore": "storage"}
+ACCOUNT = f"system:serviceaccount:{HOME}:chamber"
 FAULTS_END_WITHIN_S = 15
 
 
@@ -38,8 +39,7 @@ class Staging:
         self.chamber = str(self.directory / "prefix/bin/chamber")
         self.owner = Owner(self.cluster)
         self.owner.install()
-        labels = {"pod-security.kubernetes.io/enforce": "restricted"}
-        self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": HOME, "labels": labels}}))
+        self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": HOME}}))
         self.uid: str = self.cluster.get("namespace", HOME)["metadata"]["uid"]
         self.settings = {
             "context": "staging",
@@ -49,19 +49,47 @@ class Staging:
             "faults": "pod",
             "limits": {"rate": "400/s"},
         }
+        self.admin_context = self.cluster.kubectl("config", "current-context").strip()
+        self.grant_all()
+
+    def grants(self, *words: str, **changes: object) -> str:
+        """What `chamber attach grants` prints for the owner."""
         file = self.directory / "staging.yaml"
-        file.write_text(json.dumps({"attach": self.settings}))
-        self.grants = run(self.chamber, "attach", "grants", file)
-        self.cluster.apply(self.grants)
-        context = self.cluster.kubectl("config", "current-context").strip()
-        file.write_text(json.dumps({"attach": self.settings | {"context": context}}))
+        file.write_text(json.dumps({"attach": self.settings | {"context": self.admin_context} | changes}))
+        return run(self.chamber, "attach", "grants", file, *words)
+
+    def apply_grants(self, *options: str, **changes: object) -> None:
+        """Applies the Kubernetes objects as their comment says, and waits until the admission policy is in force."""
+        for dry_run in ("server", "none"):
+            self.cluster.kubectl("apply", "--server-side", "--field-manager=chamber-grants", f"--dry-run={dry_run}", *options,
+                                 "--filename=-", stdin=self.grants(**changes))
+        self.await_admission("c.image" if "image" in changes else "c.command")
+
+    def await_admission(self, answer: str) -> None:
+        """Waits for this text in the answer to a dry run of a foreign container. A policy takes a moment to apply."""
+
+        def attempt() -> None:
+            pod = self.cluster.get("pod", "vault-0", "--namespace=vault")
+            container = {"name": "admitted", "image": self.settings["image"], "command": ["true"]}
+            pod["spec"].setdefault("ephemeralContainers", []).append(container)
+            path = "/api/v1/namespaces/vault/pods/vault-0/ephemeralcontainers?dryRun=All"
+            try:
+                said = self.cluster.kubectl(f"--as={ACCOUNT}", "replace", f"--raw={path}", "--filename=-", stdin=json.dumps(pod))
+            except StagingError as error:
+                said = str(error)
+            require(answer in said, said)
+
+        eventually("the admission policies", attempt, 30)
+
+    def grant_all(self) -> None:
+        self.apply_grants()
         for component, namespace in NAMESPACES.items():
-            self.owner.shell(run(self.chamber, "attach", "grants", file, component))
+            self.owner.shell(self.grants(component))
             self.consent(namespace)
 
-    def consent(self, namespace: str, level: str = "pod", days: int = 7, uid: str = "") -> None:
+    def consent(self, namespace: str, level: str = "pod", days: int = 7, uid: str = "", accept: str = "") -> None:
         last_day = datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(days=days)
-        text = f"chamber/consent={uid or self.uid} {level} until {last_day}"
+        text = f"chamber/consent={uid or self.uid} {level} until {last_day}" + (f" accept {accept}" if accept else "")
         self.cluster.kubectl("annotate", "--overwrite", "namespace", namespace, text)
 
 
@@ -84,30 +112,38 @@ class AttachCase(unittest.TestCase):
         self.calls_before = len(self.cluster.audit_log())
         self.addCleanup(self.assert_untouched, self.owner.snapshot())
 
+    def calls(self) -> list[Call]:
+        """This test's calls to the API server, without dry runs."""
+        return [call for call in self.cluster.audit_log()[self.calls_before:] if "dryRun=All" not in call.uri]
+
     def assert_untouched(self, before: dict[str, Any]) -> None:
         self.owner.await_healthy()
         self.assertEqual(differences(before, self.owner.snapshot()), [])
-        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.code in (401, 403)], [])
+        self.assertEqual([call for call in self.calls() if call.code in (401, 403)], [])
         self.assert_clean()
+
+    def recorded(self) -> dict[str, str]:
+        return dict(self.cluster.get("configmap", "chamber-data", "--namespace", HOME).get("data", {}))
 
     def assert_clean(self) -> None:
         self.assertEqual(self.owner.test_data(), [])
-        self.assertEqual(self.cluster.get("configmap", "chamber-data", "--namespace", HOME).get("data", {}), {})
+        self.assertEqual(self.recorded(), {})
         # A fault container exits 30 s after its last order.
         eventually("the containers to end", lambda: require(not (left := self.owner.leftovers()), str(left)), 75)
 
     def write_attach_file(self, **changes: object) -> None:
         (self.directory / "staging.yaml").write_text(json.dumps({"attach": self.staging.settings | changes}))
 
-    def write_scenario(self, fault: str = "", seconds: int = 60, component: str = "vault", check: str = "") -> str:
-        """A light load with at most one fault, which starts after a second."""
+    def write_scenario(self, fault: str = "", seconds: int = 60, component: str = "vault", check: str = "", at: int = 1,
+                       nodes: int = 0) -> str:
+        """A light load with at most one fault, which starts after `at` seconds."""
         workload = {"vault": "vault.register", "postgres": "postgres.append", "objectstore": "objectstore.put_get"}[component]
         (self.directory / "ours.yaml").write_text(f"""\
 name: ours
 about: A test.
-stack: {{{component}: {4 if component == "objectstore" else 3}}}
+stack: {{{component}: {nodes or (4 if component == "objectstore" else 3)}}}
 load: [{{workload: {workload}, rate: 20/s, timeout: 2s}}]
-faults: [{f"{{at: 1s, {fault}}}" if fault else ""}]
+faults: [{f"{{at: {at}s, {fault}}}" if fault else ""}]
 duration: {seconds}s
 settle: 1s
 checks: [{{no_lost_acks: {workload}}}, {check}]
@@ -127,6 +163,19 @@ checks: [{{no_lost_acks: {workload}}}, {check}]
     def expect(self, command: Command, code: int, pattern: str = "") -> None:
         self.assertEqual(command.wait(), code, command.output)
         self.assertRegex(command.output, pattern or ".")
+
+    def refused(self, code: int, pattern: str, scenario: str = "vault-leader-isolated") -> None:
+        command = self.start_run(scenario)
+        self.expect(command, code, pattern)
+        self.assertNotRegex(command.output, r"load +\S+ for ")
+
+    def doctor_refuses(self, pattern: str, scenario: str = "vault-leader-isolated") -> None:
+        command = self.start("doctor", "--on", "staging.yaml")
+        command.wait()
+        self.assertRegex(command.output, rf"not run: .*{pattern}.* {scenario}[,\n]")
+
+    def lift(self) -> None:
+        self.expect(self.start("attach", "stop", "staging.yaml", "--lift"), 0)
 
     def harness_pod(self) -> dict[str, Any]:
         return dict(self.cluster.get("pods", "--namespace", HOME, "--field-selector=status.phase=Running")["items"][0])

@@ -8,7 +8,7 @@ import time
 import unittest
 from collections.abc import Callable
 
-from .attach_case import FAULTS_END_WITHIN_S, AttachCase
+from .attach_case import ACCOUNT, FAULTS_END_WITHIN_S, AttachCase
 from .commands import StagingError
 from .owner import HOME
 from .pods import list_pods
@@ -17,11 +17,6 @@ PARTITION = "do: partition, target: vault.standby.one, for: 50s"
 
 
 class Refusals(AttachCase):
-    def refused(self, code: int, pattern: str, scenario: str = "vault-leader-isolated") -> None:
-        command = self.start_run(scenario)
-        self.expect(command, code, pattern)
-        self.assertNotRegex(command.output, r"load +\S+ for ")
-
     def test_another_cluster_or_no_consent(self) -> None:
         self.addCleanup(self.staging.consent, "vault")
         self.write_attach_file(context="production")
@@ -39,13 +34,13 @@ class Refusals(AttachCase):
         self.refused(2, "copy from another cluster")
         self.staging.consent("vault", level="api")
         self.refused(3, "consents to api")
-        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.verb not in ("get", "list")], [])
+        self.assertEqual([call for call in self.calls() if call.verb not in ("get", "list")], [])
 
     def test_doctor_and_plan_only_change_nothing(self) -> None:
         self.expect(self.start("doctor", "--on", "staging.yaml"), 0, "can be run: .*vault-leader-isolated")
         self.expect(self.start_run("vault-leader-killed", "--plan-only"), 0, r"vault-0 is vault/vault-0(.|\n)*kill vault.leader")
         self.expect(self.start("up", "--on", "staging.yaml"), 2, "is an attach file")
-        self.assertEqual([call for call in self.cluster.audit_log()[self.calls_before:] if call.verb not in ("get", "list")], [])
+        self.assertEqual([call for call in self.calls() if call.verb not in ("get", "list")], [])
 
     def test_pod_security_forbids_fault_containers(self) -> None:
         self.addCleanup(self.cluster.kubectl, "label", "namespace", "vault", "pod-security.kubernetes.io/enforce-")
@@ -53,7 +48,7 @@ class Refusals(AttachCase):
         self.refused(3, "Pod Security Standard `baseline`")
 
     def test_the_admission_policy_admits_no_other_container(self) -> None:
-        debug = (f"--as=system:serviceaccount:{HOME}:chamber", "debug", "vault-0", "--namespace=vault", "--profile=general")
+        debug = (f"--as={ACCOUNT}", "debug", "vault-0", "--namespace=vault", "--profile=general")
         for image, condition in ((self.staging.settings["image"], "c.command"), ("localhost/other", "c.image")):
             with self.assertRaisesRegex(StagingError, f"chamber-fault-containers.*{condition}"):
                 self.cluster.kubectl(*debug, f"--image={image}", "--image-pull-policy=Never", "--", "sh")
@@ -70,6 +65,8 @@ class Refusals(AttachCase):
         patch = ("patch", "poddisruptionbudget", budget["metadata"]["name"], "--namespace=vault", "--type=merge", "--patch")
         self.addCleanup(self.cluster.kubectl, *patch, json.dumps({"spec": budget["spec"]}))
         self.cluster.kubectl(*patch, '{"spec": {"maxUnavailable": 0}}')
+        self.cluster.kubectl("wait", "poddisruptionbudget", "--all", "-nvault", "--for=jsonpath={.status.disruptionsAllowed}=0")
+        self.doctor_refuses("PodDisruptionBudget allows no disruption")
         self.refused(3, "not run: .*PodDisruptionBudget allows no disruption")
 
     def test_a_stop_condition_that_is_met_already(self) -> None:
@@ -93,7 +90,7 @@ class Stops(AttachCase):
         def stop() -> None:
             self.start("attach", "stop", "staging.yaml", "--reason", "an incident")
 
-        self.addCleanup(lambda: self.start("attach", "stop", "staging.yaml", "--lift").wait())
+        self.addCleanup(self.lift)
         self.stopped_by(stop, "an incident")
         self.expect(self.start_run("vault-step-down"), 3, "not run: .*an incident")
 
@@ -140,6 +137,8 @@ class Stops(AttachCase):
         standby = next(pod for pod in list_pods(self.cluster, "vault") if pod.labels.get("vault-active") != "true")
         self.addCleanup(self.owner.signal, "vault", standby.name, "vault", "SIGCONT")
         self.owner.signal("vault", standby.name, "vault", "SIGSTOP")
+        command.await_output("stopped: ")
+        self.owner.signal("vault", standby.name, "vault", "SIGCONT")
         self.expect(command, 4, "is not ready, and no fault of this run hit it")
 
     def test_a_workload_is_down_for_twice_its_budget(self) -> None:

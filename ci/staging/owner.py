@@ -58,8 +58,11 @@ class Owner:
         side_by_side([partial(install_parts, self._parts[name]) for name in names])
         self.await_healthy()
 
-    def shell(self, script: str, timeout: float = 300) -> str:
-        """Runs `script` with `sh -e` as the administrator of everything, and returns its standard output."""
+    def shell(self, script: str, timeout: float = 300, on: Component | None = None) -> str:
+        """Runs `script` with `sh -e` as the administrator of everything, and returns its standard output.
+
+        The client of `on` reaches that component instead of the usual one.
+        """
         environment = clients.base_environment(self.cluster) | {"KUBECONFIG": str(self.cluster.admin_kubeconfig)}
         with tempfile.TemporaryDirectory(dir=self.cluster.directory) as folder:
             programs = Path(folder, "bin")
@@ -70,7 +73,7 @@ class Owner:
                     environment |= part.environment()
             environment["PATH"] = f"{programs}:{self.cluster.bin}:{environment['PATH']}"
             Path(folder, "script").write_text(script)
-            return run("sh", "-e", Path(folder, "script"), env=environment, timeout=timeout)
+            return run("sh", "-e", Path(folder, "script"), env=environment | (on.environment() if on else {}), timeout=timeout)
 
     def await_healthy(self, timeout: float = 240) -> None:
         self._ask_each("health", lambda part: part.check_health(), timeout)

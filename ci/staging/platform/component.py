@@ -1,5 +1,7 @@
 """What the owner's components have in common."""
 
+import re
+import shutil
 from abc import ABC, abstractmethod
 from pathlib import Path
 from string import Template
@@ -19,6 +21,7 @@ class Component(ABC):
     stateful_set: ClassVar[str]
     replicas: ClassVar[int]
     ports: ClassVar[tuple[int, ...]]  # those that faults.py probes
+    edits: ClassVar[dict[str, str]] = {}  # regular expressions in its manifests, with their replacements
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -66,7 +69,17 @@ class Component(ABC):
             "POSTGRES_IMAGE": servers["postgresql"]["image"],
             "POSTGRES_BIN": Path(servers["postgresql"]["programs"]["postgres"]).parent,
         }
-        self.cluster.apply(Template((HERE / file).read_text()).safe_substitute(values))
+        text = (HERE / file).read_text()
+        for pattern, replacement in self.edits.items():
+            text, count = re.subn(pattern, replacement, text)
+            require(count, f"{file} has no {pattern}")
+        self.cluster.apply(Template(text).safe_substitute(values))
+
+    def uninstall(self) -> None:
+        self.cluster.kubectl("delete", "namespace", self.namespace, "--ignore-not-found")
+        self.cluster.kubectl("delete", "pv", *(f"{self.namespace}-{folder.name}" for folder in self.volumes()), "--ignore-not-found")
+        self.cluster.on_node("rm", "-rf", *map(str, self.volumes()))
+        shutil.rmtree(self.directory)
 
     def volumes(self) -> list[Path]:
         """The pods' data directories on the node. Each has the name of its claim."""

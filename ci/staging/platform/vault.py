@@ -10,12 +10,7 @@ from .component import TEST_AREA, Component
 from .kms import Kms
 from .vault_api import VaultApi
 
-SERVER_NAME = "vault-active.vault.svc"
-DNS_NAMES = [
-    service + domain
-    for service in ("vault", "vault-active", "vault-standby", "vault-internal", "*.vault-internal")
-    for domain in ("", ".vault", ".vault.svc", ".vault.svc.cluster.local")
-]
+SERVICES = ("vault", "vault-active", "vault-standby", "vault-internal", "*.vault-internal")
 
 
 class Vault(Component):
@@ -28,10 +23,14 @@ class Vault(Component):
     def ca(self) -> Path:
         return self.directory / "vault.ca"
 
+    @property
+    def server_name(self) -> str:
+        return f"vault-active.{self.namespace}.svc"
+
     def api(self, address: str = "") -> VaultApi:
         """Calls the active node, or the one at `address`, with the root token."""
         token = (self.directory / "root-token").read_text()
-        return VaultApi(self.cluster, address or self.address_of("vault-active"), token, self.ca, SERVER_NAME)
+        return VaultApi(self.cluster, address or self.address_of("vault-active"), token, self.ca, self.server_name)
 
     def environment(self) -> dict[str, str]:
         api = self.api()
@@ -39,27 +38,31 @@ class Vault(Component):
             "VAULT_ADDR": f"https://{api.address}:8200",
             "VAULT_TOKEN": api.token,
             "VAULT_CACERT": str(self.ca),
-            "VAULT_TLS_SERVER_NAME": SERVER_NAME,
+            "VAULT_TLS_SERVER_NAME": self.server_name,
         }
 
     def install(self) -> None:
-        certificates.issue(self.directory, "vault", DNS_NAMES)
-        self.cluster.kubectl("create", "namespace", "vault")
-        secret = ("create", "secret", "generic", "--namespace=vault")
+        domains = ["", *(f".{self.namespace}{rest}" for rest in ("", ".svc", ".svc.cluster.local"))]
+        certificates.issue(self.directory, "vault", [service + domain for service in SERVICES for domain in domains])
+        self.cluster.kubectl("create", "namespace", self.namespace)
+        secret = ("create", "secret", "generic", f"--namespace={self.namespace}")
         self.cluster.kubectl(*secret, "vault-ha-tls", *(f"--from-file={file}" for file in self.directory.glob("vault.*")))
         self.cluster.kubectl(*secret, "vault-unseal", f"--from-literal=token={Kms(self.cluster).unseal_token()}")
         self.make_volumes()
         self.apply("vault.yaml")
-        keys = eventually("vault-0", self._first_node).write("sys/init", recovery_shares=1, recovery_threshold=1)
-        (self.directory / "root-token").write_text(keys["root_token"])
+        (self.directory / "root-token").write_text(self._initialize())
         autopilot = {"server_stabilization_time": "3s", "last_contact_threshold": "12s", "min_quorum": 3}
         eventually("an active Vault", lambda: self.api().write("sys/storage/raft/autopilot/configuration", **autopilot))
         self._fill()
 
-    def _first_node(self) -> VaultApi:
-        addresses = [pod.address for pod in self.pods() if pod.name == "vault-0" and pod.address]
+    def _initialize(self) -> str:
+        """Returns the root token."""
+        return str(eventually("vault-0", self._node).write("sys/init", recovery_shares=1, recovery_threshold=1)["root_token"])
+
+    def _node(self, name: str = "vault-0") -> VaultApi:
+        addresses = [pod.address for pod in self.pods() if pod.name == name and pod.address]
         require(addresses, "it has no address")
-        api = VaultApi(self.cluster, addresses[0], "", self.ca, SERVER_NAME)
+        api = VaultApi(self.cluster, addresses[0], "", self.ca, self.server_name)
         api.call("GET", "sys/init")
         return api
 
@@ -72,9 +75,9 @@ class Vault(Component):
         api.write("sys/policies/acl/backup", policy='path "secret/data/*" { capabilities = ["read"] }')
         api.write("sys/auth/kubernetes", type="kubernetes")
         api.write("auth/kubernetes/config", kubernetes_host="https://kubernetes.default.svc")
-        api.write("auth/kubernetes/role/backup", bound_service_account_names="backup", bound_service_account_namespaces="vault",
-                  token_policies="backup", token_ttl="10m")
-        token = self.cluster.kubectl("create", "token", "backup", "--namespace=vault").strip()
+        api.write("auth/kubernetes/role/backup", bound_service_account_names="backup",
+                  bound_service_account_namespaces=self.namespace, token_policies="backup", token_ttl="10m")
+        token = self.cluster.kubectl("create", "token", "backup", f"--namespace={self.namespace}").strip()
         api.write("auth/kubernetes/login", role="backup", jwt=token)
 
     def check_servers(self, pods: list[Pod]) -> None:
