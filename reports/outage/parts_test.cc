@@ -126,6 +126,13 @@ TEST_F(OutagePartsTest, ASwitchoverHasNoDetection) {
   line(4.5, "postgres-0", "INFO: Leader key released");
   promote(5, "postgres-1");
   EXPECT_EQ(split("rows", 4, 6.5), "election 2, routing 0.5");
+  EXPECT_EQ(split("rows", 4, 5.5), "election 1.5");
+}
+
+TEST_F(OutagePartsTest, TimeBeforeTheLeaderFailedIsNoPartOfItsFailover) {
+  fault("kill vault-0", 10, 20);
+  role(12, "vault.leader", "vault-1");
+  EXPECT_EQ(split("vault.register", 4, 12), "unattributed 6, failover 2");
 }
 
 TEST_F(OutagePartsTest, ARestartInPlaceDoesNotDependOnTheTtl) {

@@ -56,13 +56,18 @@ std::optional<Milestone> find_takeover(const RunEvidence& run, const FailoverSte
   for (const Milestone& ready : logged_milestones(run, steps.ready.logs, "", from_s - kRoleLagS, until_s + kRoleLagS)) {
     if (steps.logged_by_holder && !role_confirms(run, steps.role, ready)) continue;
     is_logged = true;
-    if (ready.at_s > from_s && ready.at_s <= until_s + kOrderSlackS) last = ready;
+    // Requests can be served again while the promotion is still under way.
+    const bool is_under_way = !logged_milestones(run, steps.detected.logs, ready.node, from_s, until_s).empty();
+    if (ready.at_s > from_s && (ready.at_s <= until_s + kOrderSlackS || is_under_way)) last = ready;
   }
   if (is_logged) return last;
 
+  double seen_by_s = until_s + std::min(kRoleLagS, until_s - from_s);
+  const auto next_fault = std::ranges::lower_bound(run.faults, until_s, {}, &RunEvidence::Fault::start_s);
+  if (next_fault != run.faults.end()) seen_by_s = std::min(seen_by_s, next_fault->start_s);
   std::string holder = holder_before(run, steps.role, from_s);
   for (const RunEvidence::RoleChange& change : changes_of_role(run, steps.role)) {
-    if (holder.empty() || change.at_s > until_s + (last ? 0 : std::min(kRoleLagS, until_s - from_s))) break;
+    if (holder.empty() || change.at_s > (last ? until_s : seen_by_s)) break;
     if (change.at_s < from_s || change.holders.size() != 1 || change.holders[0] == holder) continue;
     holder = change.holders[0];
     last = Milestone{change.at_s, holder, fmt::format("until {} was seen as {}", holder, steps.role)};
