@@ -10,6 +10,7 @@
 #include <string>
 
 #include "harness/base/log.h"
+#include "harness/load/first_failures.h"
 #include "harness/load/kind_progress.h"
 #include "harness/load/pacer.h"
 #include "harness/load/worker_thread.h"
@@ -121,6 +122,7 @@ class OpenLoop::Engine {
   const std::string name_;
   const LoadOptions options_;
   Recorder* const recorder_;
+  FirstFailures first_failures_{recorder_, name_};
   ProcessNumbers& numbers_;
   const Duration start_timeout_;
   const std::uint64_t seed_;
@@ -375,6 +377,7 @@ void OpenLoop::Engine::perform(std::uint32_t number, const Schedule::Ticket& tic
   Random random(seed_ + ticket.number);
   in_flight_.fetch_add(1, std::memory_order_relaxed);
   const Invocation invocation = client.next(random);
+  FailedCalls failed_calls;
   const Session::Performed performed =
       session.perform(client, invocation, Deadline::in(options_.operation_timeout), intended);
   in_flight_.fetch_sub(1, std::memory_order_relaxed);
@@ -386,6 +389,7 @@ void OpenLoop::Engine::perform(std::uint32_t number, const Schedule::Ticket& tic
   kinds_.note(invocation.function, intended, performed.reply);
   if (!is_served(performed.reply.outcome, performed.reply.error)) {
     advance(last_failure_, performed.end);
+    first_failures_.note(performed.reply.error, performed.start, failed_calls);
   } else if (invocation.function == Function::kRead) {
     probes_.note_readable(invocation.key);
   }

@@ -9,7 +9,6 @@ namespace chamber {
 namespace {
 
 constexpr std::size_t kNowhere = std::string_view::npos;
-constexpr std::string_view kRedacted = "‹redacted›";
 
 bool is_decimal(char c) {
   return c >= '0' && c <= '9';
@@ -63,63 +62,6 @@ std::optional<LogStamp> stamp_at_start(std::string_view text) {
   return LogStamp{unix_s - offset.value_or(0), offset.has_value()};
 }
 
-struct Hidden {
-  std::size_t begin = 0;
-  std::size_t end = 0;
-};
-
-std::size_t end_of_value(std::string_view line, std::size_t begin) {
-  return std::min(line.find_first_of(" \t\"'\\", begin), line.size());
-}
-
-// The value after a key that ends at `at`: key=value, "key": "value", also with escaped quotes, or SQL's KEY 'value'.
-std::optional<Hidden> value_after_key(std::string_view line, std::size_t at) {
-  const std::size_t sign = line.find_first_not_of("\\\" ", at);
-  if (sign == kNowhere) return std::nullopt;
-  const bool sql = line.substr(at).starts_with(" '");
-  if (!sql && line[sign] != '=' && line[sign] != ':') return std::nullopt;
-  const std::size_t first = sql ? sign : line.find_first_not_of("\\ [", sign + 1);
-  if (first == kNowhere) return std::nullopt;
-  const char quote = line[first];
-  if (quote != '"' && quote != '\'') {
-    // "failed to renew token: permission denied" is prose, but "password: hunter2" is not.
-    const bool prose = line.substr(at).starts_with(": ") && !line.substr(0, at).ends_with("password");
-    const Hidden value{first, end_of_value(line, first)};
-    const bool word = std::ranges::all_of(line.substr(first, value.end - first), [](char c) { return c >= 'a'; });
-    return prose && word ? std::nullopt : std::optional(value);
-  }
-  const bool escaped = line[first - 1] == '\\';
-  std::size_t end = first + 1;
-  while (end < line.size() && line[end] != quote) end += !escaped && line[end] == '\\' ? 2 : 1;
-  return Hidden{first + 1, std::min(end, line.size())};
-}
-
-// The credential that starts at `at`, or that a key starting there introduces. `line` is in lower case.
-std::optional<Hidden> credential_at(std::string_view line, std::size_t at) {
-  constexpr std::array<std::string_view, 4> kTokens = {"hvs.", "hvb.", "hvr.", "eyj"};
-  constexpr std::array<std::string_view, 2> kSchemes = {"bearer ", "basic "};
-  constexpr std::array<std::string_view, 12> kKeys = {"password",   "passwd",      "secret",    "secret_id",
-                                                      "secret_key", "secretkey",   "token",     "access_key",
-                                                      "api_key",    "private_key", "masterkey", "signature"};
-  const std::string_view rest = line.substr(at);
-  if (rest.starts_with("private key-----")) return Hidden{at, line.size()};
-  if (rest.starts_with("://")) {
-    const std::string_view authority = rest.substr(3, rest.find_first_of("/ \"", 3) - 3);
-    const std::size_t colon = authority.find(':');
-    const std::size_t host = authority.rfind('@');
-    if (host != kNowhere && colon < host) return Hidden{at + 3 + colon + 1, at + 3 + host};
-  }
-  const auto starts = [&](std::string_view word) { return rest.starts_with(word); };
-  if (std::ranges::any_of(kTokens, starts)) return Hidden{at, end_of_value(line, at)};
-  for (const std::string_view scheme : kSchemes) {
-    if (starts(scheme)) return Hidden{at + scheme.size(), end_of_value(line, at + scheme.size())};
-  }
-  for (const std::string_view key : kKeys) {
-    if (const auto value = starts(key) ? value_after_key(line, at + key.size()) : std::nullopt) return value;
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<LogStamp> log_stamp(std::string_view line) {
@@ -128,22 +70,6 @@ std::optional<LogStamp> log_stamp(std::string_view line) {
     if (const std::optional<LogStamp> stamp = stamp_at_start(line)) return stamp;
   }
   return std::nullopt;
-}
-
-std::string redact_credentials(std::string_view line) {
-  std::string lower(line);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  std::string out;
-  for (std::size_t at = 0; at < line.size();) {
-    const std::optional<Hidden> hidden = credential_at(lower, at);
-    if (hidden && hidden->begin < hidden->end) {
-      out.append(line.substr(at, hidden->begin - at)).append(kRedacted);
-      at = hidden->end;
-    } else {
-      out += line[at++];
-    }
-  }
-  return out;
 }
 
 }  // namespace chamber

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "harness/net/auth/redact.h"
+
 namespace chamber {
 
 struct LogStamp {
@@ -15,9 +17,5 @@ struct LogStamp {
 // The first date and time in the line, as RFC 3339, Python, PostgreSQL or Go's log package write it. In Vault's JSON
 // logs it is the field "@timestamp".
 [[nodiscard]] std::optional<LogStamp> log_stamp(std::string_view line);
-
-// Replaces anything that looks like a credential: Vault tokens, JWTs, passwords in URLs, private keys, authorization
-// headers, and the values of keys such as "password". This is for secrets that the run did not know.
-[[nodiscard]] std::string redact_credentials(std::string_view line);
 
 }  // namespace chamber

@@ -5,6 +5,7 @@
 #include <mutex>
 #include <vector>
 
+#include "harness/net/failed_calls.h"
 #include "harness/net/own_connections.h"
 #include "harness/net/stream.h"
 
@@ -56,6 +57,7 @@ struct Client::State {
   }
 
   Result<void> prepare();
+  Exchange call(const Request& request, Deadline deadline);
   [[nodiscard]] Result<std::shared_ptr<TlsContext>> make_tls(bool resume) const;
   Result<Connection> connect(Deadline deadline);
   // An idle connection that still stands, the one used last first.
@@ -160,23 +162,31 @@ Client::Client(Endpoint endpoint, const ClientOptions& options)
     : state_(std::make_unique<State>(std::move(endpoint), options)) {}
 Client::~Client() = default;
 
-Exchange Client::call(const Request& request, Deadline deadline) {
-  if (!state_->prepared) return tl::unexpected(CallError(state_->prepared.error(), false));
+Exchange Client::State::call(const Request& request, Deadline deadline) {
+  if (!prepared) return tl::unexpected(CallError(prepared.error(), false));
   thread_local std::string wire;
   wire.clear();
-  const Result<void> written = append_request(request, state_->host, wire);
+  const Result<void> written = append_request(request, host, wire);
   if (!written) return tl::unexpected(CallError(written.error(), false));
+  while (std::optional<Connection> kept = take_idle()) {
+    if (auto outcome = exchange(std::move(*kept), request, wire, deadline)) return std::move(*outcome);
+  }
+  Result<Connection> fresh = connect(deadline);
+  if (!fresh) return tl::unexpected(CallError(fresh.error(), false));
+  if (auto outcome = exchange(std::move(*fresh), request, wire, deadline)) return std::move(*outcome);
+  return tl::unexpected(CallError(
+      Error(ErrorKind::kUnavailable, address->text() + " closed the connection before it took the request"), false));
+}
+
+Exchange Client::call(const Request& request, Deadline deadline) {
   if (const OwnConnections* const own = OwnConnections::of_this_thread(); own != nullptr && own->is_load_over())
     drop_idle();
-  while (std::optional<Connection> idle = state_->take_idle()) {
-    if (auto outcome = state_->exchange(std::move(*idle), request, wire, deadline)) return std::move(*outcome);
-  }
-  Result<Connection> fresh = state_->connect(deadline);
-  if (!fresh) return tl::unexpected(CallError(fresh.error(), false));
-  if (auto outcome = state_->exchange(std::move(*fresh), request, wire, deadline)) return std::move(*outcome);
-  return tl::unexpected(CallError(
-      Error(ErrorKind::kUnavailable, state_->address->text() + " closed the connection before it took the request"),
-      false));
+  Exchange result = state_->call(request, deadline);
+  if (result && result->status < 300) return result;
+  // Credentials travel in the query, the headers and the body, so these are left out.
+  FailedCalls::add(fmt::format("{} {}", request.method, request.target.substr(0, request.target.find('?'))),
+                   result ? fmt::format("{} {}", result->status, result->body) : result.error().message());
+  return result;
 }
 
 const Endpoint& Client::endpoint() const {

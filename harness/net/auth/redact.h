@@ -1,0 +1,13 @@
+// Hides credentials in text that a server wrote.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace chamber {
+
+// Replaces anything that looks like a credential: Vault tokens, JWTs, passwords in URLs, private keys, authorization
+// headers, and the values of keys such as "password". This is for secrets that the run did not know.
+[[nodiscard]] std::string redact_credentials(std::string_view line);
+
+}  // namespace chamber
