@@ -84,6 +84,7 @@ class Excuses {
 
   [[nodiscard]] CheckResult facts() const {
     CheckResult result = starvation_facts(history_, starved_);
+    if (lacked_cpu_) result.summary = "the cell needs more CPU" + (starved_.empty() ? "" : "; " + result.summary);
     if (!shared_.empty()) {
       Duration sum{};
       for (const SlowStretch& stretch : shared_) sum += stretch.to - stretch.from;
@@ -145,6 +146,7 @@ class Excuses {
     if (fails) return false;
     result.judgement = Judgement::kInconclusive;
     excused_.push_back(result.check);
+    lacked_cpu_ = lacked_cpu_ || without != kClients;
     return true;
   }
 
@@ -156,6 +158,7 @@ class Excuses {
   const NoServer no_server_;
   std::optional<FreeClients> free_;  // once a check of time has failed
   std::vector<std::string> excused_;
+  bool lacked_cpu_ = false;
 };
 
 }  // namespace
