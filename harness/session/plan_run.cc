@@ -119,6 +119,8 @@ Result<PlanRunEnd> conclude_run(const PlanRun& run, const fs::path& folder, cons
   report.record.cleanup = RunRecord::Cleanup{cleaned.ok(), {}};
   if (!cleaned) report.record.cleanup->left.push_back(cleaned.error().message());
   CHAMBER_CHECK(write_whole(folder / kRunFile, to_json(report.record).dump(2)));
+  // The parts of an outage name other settings on a user-deployed platform.
+  if (run.platform) report = CHAMBER_TRY(load_report(folder));
   CHAMBER_CHECK(write_all(report, folder));
   if (run.common.json) {
     std::fputs((render_json(report) + "\n").c_str(), stdout);

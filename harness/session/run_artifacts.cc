@@ -14,6 +14,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/process/isolation.h"
 #include "harness/session/wire_format.h"
+#include "reports/evidence/changed_defaults.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
@@ -99,6 +100,7 @@ RunRecord record_of(const ArtifactRequest& request) {
     if (how != nullptr) mark_broken(record.engines.back(), document::to_text(how->value));
   }
   record.engines.push_back(harness_engine(*plan.broken));
+  record.changed_defaults = changed_defaults_of(request.platform.nodes_so_far());
   record.bring_up = bring_up_of(request.platform.timings());
   for (const FaultOutcome& fault : request.outcome.faults) {
     record.faults.push_back({fault.name, fault.resolved, fault.proof, seconds(fault.time_to_live)});

@@ -111,6 +111,25 @@ function bands(panel, y) {
   }
 }
 
+// Over the bars of a workload, with exact edges.
+function outageBands(panel, y) {
+  for (const outage of panel.workload.outages) {
+    if (!visible(outage.from, outage.until)) continue;
+    const x = xOf(panel, Math.max(outage.from, view.from));
+    const width = Math.max(2, xOf(panel, Math.min(outage.until, view.until)) - x);
+    panel.svg.append(shape("rect", { class: "outage", x, y: panel.top, width, height: y - panel.top }));
+  }
+}
+
+function outageFlags(workload) {
+  const length = (outage) => outage.until - outage.from;
+  return [...workload.outages].sort((a, b) => length(b) - length(a)).map((outage) => ({
+    at: outage.from,
+    kind: "outage",
+    text: `${outage.only} down for ${latencyText(length(outage) * 1000)}`.trim(),
+  }));
+}
+
 function changes() {
   const roles = data.roles.filter((role) => !role.first);
   const lines = roles.map((role) => ({ at: role.from, kind: "role", text: `${role.role} → ${role.holder || "nobody"}` }));
@@ -125,13 +144,13 @@ function changeLines(panel, y) {
   }
 }
 
-// Labels over a chart, faults first, in at most two rows; what would cover another is left to the lanes.
+// Labels over a chart, outages and faults first, in at most two rows; what would cover another is left to the lanes.
 function placeFlags(panel) {
   const rows = [[], []];
   const lost = (change) => change.text.endsWith("nobody"); // says less than who has the role next
   const faultFlags = data.faults.map((fault) => ({ at: fault.from, kind: "fault", text: fault.name }));
-  const wanted = [...faultFlags, ...changes().filter((change) => !lost(change)), ...changes().filter(lost)];
-  for (const flag of wanted) {
+  const events = [...faultFlags, ...changes().filter((change) => !lost(change)), ...changes().filter(lost)];
+  for (const flag of [...outageFlags(panel.workload), ...(panel.compact ? [] : events)]) {
     if (!visible(flag.at, flag.at)) continue;
     const width = flag.text.length * 6.4 + 8;
     const x = xOf(panel, flag.at);

@@ -36,15 +36,36 @@ function lanesOf() {
   return lanes;
 }
 
+// The first screen has room for the roles that changed, the parts of the outages and the violation.
+function overviewLanes(lanes, violation) {
+  const isFault = (lane) => lane.bars[0].kind.startsWith("fault");
+  const outages = data.workloads.filter((workload) => workload.outages.length > 0).map((workload, _, all) => ({
+    title: all.length > 1 ? workload.name : "outage",
+    bars: workload.outages.flatMap((outage) => outage.parts).map((part) => ({
+      ...part,
+      text: `${part.name} ${latencyText((part.until - part.from) * 1000)}`,
+      kind: `part part-${part.name}`,
+    })),
+  }));
+  const marks = violation.map((at) => Math.min(at, data.until)).map((at) => ({ from: at, until: at, text: "evidence", kind: "violation" }));
+  return [
+    ...lanes.filter(isFault),
+    ...lanes.filter((lane) => !isFault(lane) && lane.bars.length > 1).slice(0, 3),
+    ...outages,
+    ...(marks.length > 0 ? [{ title: "first evidence", bars: marks }] : []),
+  ];
+}
+
 function drawLanes(panel) {
   panel.svg.replaceChildren();
   panel.top = 0;
-  const rowHeight = 37;
+  const rowHeight = panel.compact ? 21 : 37;
   const bottom = panel.lanes.length * rowHeight;
   timeAxis(panel, bottom, true);
   panel.lanes.forEach((lane, index) => {
-    const y = index * rowHeight;
-    panel.svg.append(shape("text", { class: "lane-title", x: gutter.left, y: y + 11 }, lane.title));
+    const y = index * rowHeight - (panel.compact ? 13 : 0);
+    const place = panel.compact ? { x: gutter.left - 8, y: y + 27.5, "text-anchor": "end" } : { x: gutter.left, y: y + 11 };
+    panel.svg.append(shape("text", { class: "lane-title", ...place }, lane.title));
     for (const bar of lane.bars) {
       if (!visible(bar.from, bar.until)) continue;
       const left = xOf(panel, Math.max(bar.from, view.from));
@@ -54,6 +75,10 @@ function drawLanes(panel) {
       group.append(shape("rect", { x: left, y: y + 15, width, height: 17, rx: 3 }));
       const fits = bar.text.length * 6.6 + 10 < width;
       if (fits) group.append(shape("text", { x: left + 6, y: y + 27.5 }, bar.text));
+      const room = xOf(panel, lane.bars[lane.bars.indexOf(bar) + 1]?.from ?? view.until) - left - width;
+      if (!fits && bar.kind.startsWith("fault") && bar.text.length * 6.6 + 10 < room) {
+        group.append(shape("text", { x: left + width + 5, y: y + 27.5 }, bar.text));
+      }
       panel.svg.append(group);
     }
   });
@@ -71,7 +96,24 @@ function binUntil(workload, index) {
 }
 
 function rate(workload, series, index) {
-  return workload[series][index] / (binUntil(workload, index) - binFrom(workload, index));
+  const count = (bin) => workload.ok[bin] + workload.fail[bin] + workload.unknown[bin];
+  // The last bin ends with its last request, which stands for one more interval.
+  const interval = index > 0 ? workload.bin / Math.max(1, count(index - 1)) : 0;
+  return workload[series][index] / Math.min(workload.bin, binUntil(workload, index) - binFrom(workload, index) + interval);
+}
+
+// A bin as columns of rates. The one in which failures begin is split there, so that none is drawn before its time.
+function columnsOf(workload, index) {
+  const [ok, unknown, fail] = ["ok", "unknown", "fail"].map((series) => rate(workload, series, index));
+  const [from, until, onset] = [binFrom(workload, index), binUntil(workload, index), workload.onset[index]];
+  const begins = unknown + fail > 0 && !(workload.unknown[index - 1] + workload.fail[index - 1] > 0);
+  if (!begins || onset <= from || onset >= until) return [{ from, until, ok, unknown, fail }];
+  const total = ok + unknown + fail;
+  const denser = Math.min((until - from) / (until - onset), total / (unknown + fail));
+  return [
+    { from, until: onset, ok: ok > 0 ? total : 0, unknown: 0, fail: 0 },
+    { from: onset, until, ok: total - (unknown + fail) * denser, unknown: unknown * denser, fail: fail * denser },
+  ];
 }
 
 function binAt(workload, seconds) {
@@ -118,10 +160,10 @@ function drawOutcome(panel) {
   const rows = placeFlags(panel);
   panel.top = 4 + 14 * rows.length;
   const bottom = panel.height - 4;
-  const bins = visibleBins(workload);
+  const columns = visibleBins(workload).flatMap((index) => columnsOf(workload, index));
   const order = ["ok", "unknown", "fail"];
-  const total = (index) => order.reduce((sum, series) => sum + rate(workload, series, index), 0);
-  const most = Math.max(1e-9, ...bins.map(total)) * 1.06;
+  const total = (column) => column.ok + column.unknown + column.fail;
+  const most = Math.max(1e-9, ...columns.map(total)) * 1.06;
   const y = (value) => bottom - (value / most) * (bottom - panel.top);
 
   bands(panel, bottom);
@@ -131,25 +173,26 @@ function drawOutcome(panel) {
     panel.svg.append(shape("text", { class: "tick", x: gutter.left - 8, y: y(tick) + 4, "text-anchor": "end" }, `${figure(tick)}/s`));
   }
   timeAxis(panel, bottom, false);
-  const base = new Map(bins.map((index) => [index, 0]));
+  const base = new Map(columns.map((column) => [column, 0]));
   for (const series of order) {
     let path = "";
-    for (const index of bins) {
-      const value = rate(workload, series, index);
-      if (value === 0) continue;
-      const low = base.get(index);
-      base.set(index, low + value);
+    for (const column of columns) {
+      const value = column[series];
+      if (value < 1e-9) continue;
+      const low = base.get(column);
+      base.set(column, low + value);
       // However rare, what was not ok is at least two pixels high.
       const least = series === "ok" ? 0.5 : 2;
       const height = Math.max(least, y(low) - y(low + value));
       const top = Math.min(y(low) - height, bottom - height).toFixed(1);
-      const left = clampX(panel, binFrom(workload, index));
-      const right = clampX(panel, binUntil(workload, index));
+      const left = clampX(panel, column.from);
+      const right = clampX(panel, column.until);
       path += `M${left} ${y(low).toFixed(1)}V${top}H${right}V${y(low).toFixed(1)}Z`;
     }
     if (path) panel.svg.append(shape("path", { class: `area ${series}`, d: path }));
   }
-  changeLines(panel, bottom);
+  outageBands(panel, bottom);
+  if (!panel.compact) changeLines(panel, bottom);
   flags(panel, rows);
   cursorLine(panel, bottom);
 }

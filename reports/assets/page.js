@@ -177,7 +177,24 @@ function addFailureCharts(place, lanes) {
   add({ workload, height: 140, draw: drawLatency }, "Latency from the intended start", latencyKeys);
 }
 
+// The chart of the first screen: the whole run of one workload, over the lanes.
+function addOverview(place, allLanes) {
+  const workload = data.workloads[Number(place.dataset.index)];
+  const lanes = overviewLanes(allLanes, JSON.parse(place.dataset.violation));
+  const add = (panel, label) => {
+    const svg = shape("svg", { role: "img", "aria-label": label, height: panel.height });
+    place.append(svg);
+    fixedPanels.push({ ...panel, svg, compact: true, period: { from: data.from, until: data.until } });
+  };
+  const title = `Requests per second of ${workload.name}`;
+  const keys = [["ok", "ok"], ["unknown", "outcome unknown"], ["fail", "failed or refused"], ["outage", "outage"]];
+  place.append(element("div", { class: "chart-head" }, element("h4", {}, title), legend(keys)));
+  add({ workload, height: 112, draw: drawOutcome }, title);
+  add({ lanes, height: lanes.length * 21 + 20, draw: drawLanes }, "Faults, role changes and the parts of each outage");
+}
+
 function drawPanel(panel) {
+  gutter.left = panel.compact ? 124 : 64;
   panel.width = Math.max(240, panel.svg.parentElement.clientWidth);
   panel.svg.setAttribute("width", panel.width);
   panel.svg.setAttribute("viewBox", `0 0 ${panel.width} ${panel.height}`);
@@ -229,6 +246,8 @@ function start() {
     panel.svg.classList.add("lanes");
   }
   for (const place of document.querySelectorAll("[data-workload]")) addWorkload(place);
+  const overviewPlace = document.getElementById("overview");
+  if (overviewPlace) addOverview(overviewPlace, lanes);
   const failurePlace = document.getElementById("failure-chart");
   if (failurePlace) addFailureCharts(failurePlace, lanes);
   bindControls();

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/answer/symptoms.h"
+
 namespace chamber {
 namespace {
 
@@ -74,8 +76,8 @@ double end_with_faults(const Period& period, const Timeline& timeline) {
 
 std::optional<FailureTime> failure_time(const Verdict& verdict, const Timeline& timeline) {
   std::optional<FailureTime> without_time;
-  for (const CheckResult& check : verdict.results) {
-    if (check.judgement != Judgement::kFail) continue;
+  for (const Symptom& symptom : symptoms_of(verdict)) {
+    const CheckResult& check = *symptom.check;
     if (const std::optional<Period> period = period_of(check)) {
       // Final reads come after the end of the timeline, so the period may reach beyond it.
       const double from_s = std::max(std::min(timeline.from_s, period->from_s), period->from_s - kShownBeforeS);

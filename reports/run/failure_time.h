@@ -15,7 +15,7 @@ struct FailureTime {
   double until_s = 0;
 };
 
-// The first failed check whose evidence names a time, otherwise the first failed check; nothing if no check failed.
+// The gravest failed check whose evidence names a time, otherwise the gravest one; nothing if no check failed.
 // The times are read from the text of the evidence, so this also works on the verdicts of earlier releases.
 [[nodiscard]] std::optional<FailureTime> failure_time(const Verdict& verdict, const Timeline& timeline);
 

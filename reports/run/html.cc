@@ -1,12 +1,17 @@
 // The page as a whole and its first screen; the other sections are in html_*.cc.
 #include <array>
 
+#include "reports/answer/answer.h"
+#include "reports/answer/observations.h"
+#include "reports/answer/symptoms.h"
 #include "reports/assets.h"
+#include "reports/evidence/violation.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/format/html_page.h"
 #include "reports/run/html_parts.h"
 #include "reports/run/known_defects.h"
+#include "reports/run/needs_person.h"
 #include "reports/run/render.h"
 #include "reports/run/stand_in.h"
 
@@ -52,17 +57,40 @@ std::string facts(const Report& report) {
   return out + "</dl>\n";
 }
 
-std::string verdict_box(Judgement judgement, const Verdict& verdict, const std::vector<std::string>& reasons) {
+std::string answer_box(Judgement judgement, const Verdict& verdict, const RunAnswer& answer) {
+  constexpr std::array<std::string_view, 3> kVerdictWords = {"Pass", "Fail", "Inconclusive"};
   std::string out = fmt::format(
-      "<section class=\"verdict {0}\" aria-label=\"Verdict\"><span class=\"{0}\">{1}</span><div>"
-      "<p class=\"word {0}\" id=\"verdict\">{2}</p><div class=\"why\"><p>{3}</p>",
-      to_string(judgement), icon(judgement),
-      judgement == Judgement::kPass   ? "Pass"
-      : judgement == Judgement::kFail ? "Fail"
-                                      : "Inconclusive",
-      checks_text(verdict));
-  for (const std::string& reason : reasons) out += fmt::format("<p>{}</p>", escape_markup(reason));
-  return out + "</div></div></section>\n";
+      "<section class=\"answer\" aria-label=\"Verdict\"><div class=\"verdict {0}\">{1}"
+      "<p class=\"word\" id=\"verdict\">{2}</p><p class=\"headline\">{3}</p><a class=\"small\" "
+      "href=\"#checks\">{4}</a></div>\n"
+      "<dl class=\"pairs\">\n",
+      to_string(judgement), icon(judgement), kVerdictWords.at(static_cast<std::size_t>(judgement)),
+      escape_markup(answer.headline), checks_text(verdict));
+  for (const RunAnswer::Line& line : answer.lines) {
+    out += fmt::format("<dt>{}</dt><dd>{}</dd>\n", line.label, escape_markup(line.text));
+  }
+  if (!answer.command.empty()) {
+    out += fmt::format(
+        "<dd class=\"command\"><code id=\"next\">{}</code>"
+        "<button type=\"button\" data-copy=\"next\" hidden aria-live=\"polite\">Copy</button></dd>\n",
+        escape_markup(answer.command));
+  }
+  return out + "</dl></section>\n";
+}
+
+// The script draws the whole run into it, and marks the operations of a violation of data.
+std::string overview_chart(const Report& report) {
+  const WorkloadTimeline* const workload = leading_workload(report);
+  if (workload == nullptr) return "";
+  std::vector<double> marks;
+  if (const std::vector<Symptom> symptoms = symptoms_of(report.verdict);
+      !symptoms.empty() && symptoms.front().is_of_data()) {
+    for (const Bar& bar : violation_bars(*symptoms.front().check)) marks.push_back(seconds(bar.start));
+  }
+  return fmt::format(
+      "<section class=\"card overview\"><div id=\"overview\" data-index=\"{}\" "
+      "data-violation=\"[{:.3f}]\"></div></section>\n",
+      workload - report.timeline.workloads.data(), fmt::join(marks, ","));
 }
 
 }  // namespace
@@ -70,14 +98,17 @@ std::string verdict_box(Judgement judgement, const Verdict& verdict, const std::
 std::string head(const Report& report, const Conclusion& conclusion) {
   const RunRecord& record = report.record;
   std::string out =
-      fmt::format("<header>\n<p class=\"over\"><b>chamber</b><span>{}</span><span>run {}</span></p>\n<h1>{}</h1>\n",
-                  escape_markup(record.started), escape_markup(record.run), escape_markup(record.scenario.name));
+      fmt::format("<header class=\"compact\">\n<p class=\"over\"><b>chamber</b><span>{}</span><span>run {}</span>",
+                  escape_markup(record.started), escape_markup(record.run));
+  for (const std::string& component : stand_ins(record)) {
+    out += fmt::format("<span class=\"standin\">stand-in: {}</span>", escape_markup(component));
+  }
+  out += fmt::format("</p>\n<h1>{}</h1>\n", escape_markup(record.scenario.name));
   if (!record.scenario.about.empty()) {
     out += fmt::format("<p class=\"about\">{}</p>\n", escape_markup(record.scenario.about));
   }
-  std::vector<std::string> reasons = conclusion.reasons;
-  if (!known_defect_of(report).empty()) reasons.emplace_back("A known defect explains every failed check.");
-  out += "</header>\n" + verdict_box(conclusion.judgement, report.verdict, reasons);
+  out += "</header>\n" + answer_box(conclusion.judgement, report.verdict, answer_of(report)) + overview_chart(report);
+  if (!known_defect_of(report).empty()) out += "<p class=\"notice\">A known defect explains every failed check.</p>\n";
   for (const DefectFinding& finding : defect_findings(report)) {
     out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(finding.text));
   }
@@ -113,8 +144,8 @@ std::string render_verdict_html(const Verdict& verdict, const std::string& title
   html::Page page = page_of(title, verdict.overall);
   page.body = fmt::format("<header>\n<p class=\"over\"><b>chamber</b><span>check</span></p>\n<h1>{}</h1>\n</header>\n",
                           escape_markup(title));
-  page.body += html::verdict_box(verdict.overall, verdict, {});
-  page.body += html::checks(verdict);
+  page.body += html::answer_box(verdict.overall, verdict, answer_of(verdict));
+  page.body += html::checks(verdict, {});
   page.body += "<footer>Times are seconds since the start of the history.</footer>\n";
   return html::page(page);
 }
@@ -125,13 +156,19 @@ std::string render_html(const Report& report) {
   page.script = kReportScript;
   page.script_sha256 = kReportScriptSha256;
   page.data = html::chart_data(report.timeline);
-  page.body = html::head(report, conclusion);
+  if (const std::string urgent = needs_person(report.verdict); !urgent.empty()) {
+    page.body = fmt::format("<p class=\"urgent\" role=\"alert\">{}</p>\n", escape_markup(urgent));
+  }
+  page.body += html::head(report, conclusion);
   page.body += html::failure(report);
-  page.body += html::checks(report.verdict);
+  page.body += html::outage_section(report.timeline);
+  page.body += html::error_section(report.errors);
+  page.body += html::checks(report.verdict, report.timeline.faults);
   page.body += html::charts(report.timeline);
   page.body += html::faults(report);
   page.body += html::platform(report);
   page.body += html::setting(report);
+  page.body += html::defaults_section(report.record);
   page.body += html::bring_up(report.record.bring_up);
   page.body += html::after(report.record);
   page.body +=

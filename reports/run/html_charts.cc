@@ -69,12 +69,25 @@ std::string workload_card(const WorkloadTimeline& workload, std::size_t index) {
   return out + "</section>\n";
 }
 
+Json outage_json(const OutageSpan& outage) {
+  Json parts = Json::array();
+  for (const OutagePart& part : outage.parts) {
+    parts.push_back(
+        {{"name", to_string(part.phase)}, {"from", microsecond(part.start_s)}, {"until", microsecond(part.end_s)}});
+  }
+  return {{"from", microsecond(outage.start_s)},
+          {"until", microsecond(outage.end_s)},
+          {"only", outage.only},
+          {"parts", parts}};
+}
+
 Json workload_json(const WorkloadTimeline& workload) {
   Json columns = {{"name", workload.name},
                   {"first", microsecond(workload.first_s)},
                   {"bin", workload.bin_s},
                   {"until", microsecond(workload.until_s)}};
-  for (const char* column : {"ok", "fail", "unknown", "max", "wait", "p50", "p99"}) columns[column] = Json::array();
+  for (const char* column : {"ok", "fail", "unknown", "max", "wait", "p50", "p99", "onset", "outages"})
+    columns[column] = Json::array();
   const auto optional_ms = [](const std::optional<double>& value) {
     return value ? Json(rounded(*value)) : Json(nullptr);
   };
@@ -84,7 +97,9 @@ Json workload_json(const WorkloadTimeline& workload) {
     columns["unknown"].push_back(bin.unknown);
     columns["max"].push_back(optional_ms(bin.greatest_ms));
     columns["wait"].push_back(optional_ms(bin.wait_ms));
+    columns["onset"].push_back(std::round(bin.failing_from_s.value_or(0) * 1e3) / 1e3);
   }
+  for (const OutageSpan& outage : workload.outages) columns["outages"].push_back(outage_json(outage));
   columns["join"] = workload.bins_per_quantile;
   for (const std::optional<LatencySummary>& latency : workload.quantiles) {
     columns["p50"].push_back(latency ? Json(rounded(latency->p50)) : Json(nullptr));

@@ -1,7 +1,6 @@
-// The table of checks with budgets and evidence, and the drawing of a violation.
+// The table of checks with budgets and evidence.
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <span>
 
 #include "reports/format/escape.h"
@@ -53,59 +52,35 @@ std::string evidence_table(std::span<const std::string> rows) {
 }
 
 std::string evidence(const CheckResult& result) {
-  if (result.evidence.empty() && result.drawing.empty()) return "";
+  if (result.evidence.empty()) return "";
   // What went wrong is not hidden behind a click.
   std::string out =
       fmt::format("<details{}><summary>Evidence</summary>\n", result.judgement == Judgement::kPass ? "" : " open");
-  if (!result.evidence.empty()) {
-    out += "<ul class=\"evidence\">\n";
-    for (auto line = result.evidence.begin(); line != result.evidence.end();) {
-      const auto end = std::find_if_not(line, result.evidence.end(), is_table_row);
-      out += fmt::format("<li>{}</li>\n", end == line ? escape_markup(*line) : evidence_table({line, end}));
-      line = std::max(end, line + 1);
-    }
-    out += "</ul>\n";
+  out += "<ul class=\"evidence\">\n";
+  for (auto line = result.evidence.begin(); line != result.evidence.end();) {
+    const auto end = std::find_if_not(line, result.evidence.end(), is_table_row);
+    out += fmt::format("<li>{}</li>\n", end == line ? escape_markup(*line) : evidence_table({line, end}));
+    line = std::max(end, line + 1);
   }
-  return out + drawing(result.drawing) + "</details>";
+  return out + "</ul>\n</details>";
 }
-
-// Where a drawing's time runs, in percent of its width; the left is for the names of processes.
-class Scale {
- public:
-  explicit Scale(const std::vector<Bar>& bars) {
-    begin_ = bars.front().start;
-    end_ = begin_;
-    for (const Bar& bar : bars) {
-      begin_ = std::min(begin_, bar.start);
-      end_ = std::max(end_, bar.end.value_or(bar.start));
-    }
-    const Duration margin = std::max(Duration(1), (end_ - begin_) / 20);
-    end_ += margin;
-  }
-  [[nodiscard]] double percent(Duration at) const {
-    const double share = std::chrono::duration<double>(at - begin_) / std::chrono::duration<double>(end_ - begin_);
-    return 12 + 87 * std::clamp(share, 0.0, 1.0);
-  }
-
- private:
-  Duration begin_{};
-  Duration end_{};
-};
 
 }  // namespace
 
-std::string check_row(const CheckResult& result) {
+std::string check_row(const CheckResult& result, const std::vector<FaultSpan>& all_faults) {
+  const std::string drawn = drawing(result, all_faults);
   const bool enforced = result.not_enforced.empty();
   const Judgement style = enforced ? result.judgement : Judgement::kInconclusive;
   const std::string reason = enforced ? "" : fmt::format("<p>Reason: {}</p>", escape_markup(result.not_enforced));
   return fmt::format(
       "<tr><td class=\"judgement {}\">{} {}</td><td class=\"what\"><b>{}</b><p>{}</p>{}{}</td>"
-      "<td class=\"budget\">{}</td></tr>\n",
+      "<td class=\"budget\">{}</td></tr>\n{}",
       to_string(style), icon(style), enforced ? to_string(style) : "not enforced", escape_markup(result.check),
-      escape_markup(result.summary), reason, evidence(result), result.budget ? budget_cell(*result.budget) : "");
+      escape_markup(result.summary), reason, evidence(result), result.budget ? budget_cell(*result.budget) : "",
+      drawn.empty() ? "" : fmt::format("<tr><td colspan=\"3\">{}</td></tr>\n", drawn));
 }
 
-std::string checks(const Verdict& verdict) {
+std::string checks(const Verdict& verdict, const std::vector<FaultSpan>& all_faults) {
   std::string out =
       "<h2 id=\"checks\">Checks</h2>\n<div class=\"card\"><table class=\"checks\">\n<thead><tr>"
       "<th scope=\"col\">Result</th><th scope=\"col\">Check</th>"
@@ -119,46 +94,9 @@ std::string checks(const Verdict& verdict) {
   };
   std::stable_sort(results.begin(), results.end(),
                    [&](const CheckResult* a, const CheckResult* b) { return weight(a) < weight(b); });
-  for (const CheckResult* result : results) out += check_row(*result);
+  for (const CheckResult* result : results) out += check_row(*result, all_faults);
   if (results.empty()) out += "<tr><td colspan=\"3\">No checks ran.</td></tr>\n";
   return out + "</tbody></table></div>\n";
-}
-
-std::string drawing(const std::vector<Bar>& bars) {
-  if (bars.empty()) return "";
-  constexpr int kRow = 40;
-  const Scale scale(bars);
-  std::map<std::uint32_t, int> rows;
-  for (const Bar& bar : bars) rows.emplace(bar.process, 0);
-  int next = 0;
-  for (auto& [process, row_number] : rows) row_number = next++;
-  std::string out = fmt::format(
-      "<div class=\"drawing\"><p class=\"small soft\">Operations of each client over time. Green ones are numbered in "
-      "the longest "
-      "valid order found. Red ones do not fit into that order. Dashed ones got no response.</p>\n"
-      "<svg role=\"img\" aria-label=\"Operations that have no valid order\" height=\"{}\">\n",
-      next * kRow + 4);
-  for (const auto& [process, row_number] : rows) {
-    const int y = row_number * kRow;
-    out += fmt::format(
-        "<text class=\"process\" x=\"0\" y=\"{}\">process {}</text><line class=\"line\" x1=\"12%\" x2=\"100%\" "
-        "y1=\"{}\" y2=\"{}\"/>\n",
-        y + 32, process, y + 28, y + 28);
-  }
-  for (const Bar& bar : bars) {
-    const int y = rows.at(bar.process) * kRow;
-    const double left = scale.percent(bar.start);
-    const double right = bar.end ? scale.percent(*bar.end) : 100;
-    const std::string rank = bar.rank ? fmt::format("{}. ", *bar.rank + 1) : "";
-    const std::string label = escape_markup(rank + bar.label);
-    out += fmt::format(
-        "<g><title>{}, {}: {} to {}</title><rect class=\"{}{}\" x=\"{:.2f}%\" y=\"{}\" width=\"{:.2f}%\" "
-        "height=\"12\" rx=\"2\"/><text x=\"{:.2f}%\" y=\"{}\" text-anchor=\"{}\">{}</text></g>\n",
-        label, escape_markup(bar.outcome), clock_text(seconds(bar.start)),
-        bar.end ? clock_text(seconds(*bar.end)) : "never", bar.rank ? "placed" : "stuck", bar.end ? "" : " open", left,
-        y + 22, std::max(0.4, right - left), left > 70 ? right : left, y + 16, left > 70 ? "end" : "start", label);
-  }
-  return out + "</svg></div>\n";
 }
 
 }  // namespace chamber::html

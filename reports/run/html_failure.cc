@@ -89,7 +89,8 @@ std::string failure(const Report& report) {
   return fmt::format(
              "<h2 id=\"failure\">Failed check</h2>\n<div class=\"card\"><table class=\"checks\"><tbody>\n{}"
              "</tbody></table>\n{}</div>\n",
-             check_row(with_short_evidence(*time->check)), other_failures(report.verdict, *time->check)) +
+             check_row(with_short_evidence(*time->check), report.timeline.faults),
+             other_failures(report.verdict, *time->check)) +
          failure_chart(report.timeline, *time, period) + log_excerpt(report.logs, period);
 }
 

@@ -9,14 +9,19 @@ namespace chamber::html {
 
 [[nodiscard]] std::string icon(Judgement judgement);
 
-// Verdict first.
+// The first screen: the answer and the chart of the whole run.
 [[nodiscard]] std::string head(const Report& report, const Conclusion& conclusion);
 // The failed check, with the chart and the server logs of that time; "" when no check failed.
 [[nodiscard]] std::string failure(const Report& report);
-[[nodiscard]] std::string checks(const Verdict& verdict);
-[[nodiscard]] std::string check_row(const CheckResult& result);
-// The violation that a check found, as bars per process; "" when there is none.
-[[nodiscard]] std::string drawing(const std::vector<Bar>& bars);
+[[nodiscard]] std::string checks(const Verdict& verdict, const std::vector<FaultSpan>& all_faults);
+[[nodiscard]] std::string check_row(const CheckResult& result, const std::vector<FaultSpan>& all_faults);
+// The violation that a check found, as bars below the nearest faults; "" when there is none.
+[[nodiscard]] std::string drawing(const CheckResult& check, const std::vector<FaultSpan>& all_faults);
+
+// Each is "" when it has nothing to show.
+[[nodiscard]] std::string outage_section(const Timeline& timeline);
+[[nodiscard]] std::string error_section(const std::vector<ErrorExample>& examples);
+[[nodiscard]] std::string defaults_section(const RunRecord& record);
 
 // What the charts are drawn into, with the totals that stand there without a script.
 [[nodiscard]] std::string charts(const Timeline& timeline);

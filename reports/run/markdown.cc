@@ -1,8 +1,10 @@
 #include <array>
 
+#include "reports/answer/answer.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
+#include "reports/run/needs_person.h"
 #include "reports/run/render.h"
 #include "reports/run/stand_in.h"
 
@@ -14,16 +16,27 @@ std::string_view sign(Judgement judgement) {
   return kSigns.at(static_cast<std::size_t>(judgement));
 }
 
+// Empty for a command that could end the fence.
+std::string command_block(const std::string& command) {
+  if (command.empty() || command.find_first_of("`\n\r") != std::string::npos) return "";
+  return fmt::format("\n```\n{}\n```\n", escape_terminal(command));
+}
+
 }  // namespace
 
 std::string render_markdown(const Report& report) {
   const RunRecord& record = report.record;
   const Conclusion conclusion = conclude(report);
-  std::string out =
-      fmt::format("### {}{}: {}\n\n{}, seed {}, {}.\n", sign(conclusion.judgement),
-                  known_defect_of(report).empty() ? "" : " (known defect)", escape_markdown(record.scenario.name),
-                  checks_text(report.verdict), record.seed, seconds_text(record.duration_s));
-  for (const std::string& reason : conclusion.reasons) out += fmt::format("\n**{}**\n", escape_markdown(reason));
+  const RunAnswer answer = answer_of(report);
+  const std::string urgent = escape_markdown(needs_person(report.verdict));
+  std::string out = urgent.empty() ? "" : fmt::format("**{}**\n\n", urgent);
+  out += fmt::format("### {}{}: {}\n\n**{}**\n\n", sign(conclusion.judgement),
+                     known_defect_of(report).empty() ? "" : " (known defect)", escape_markdown(record.scenario.name),
+                     escape_markdown(answer.headline));
+  for (const RunAnswer::Line& line : answer.lines)
+    out += fmt::format("- **{}:** {}\n", line.label, escape_markdown(line.text));
+  out += command_block(answer.command);
+  out += fmt::format("\n{}, seed {}, {}.\n", checks_text(report.verdict), record.seed, seconds_text(record.duration_s));
   for (const DefectFinding& finding : defect_findings(report)) {
     out += fmt::format("\n> {}\n", escape_markdown(finding.text));
   }
@@ -46,11 +59,7 @@ std::string render_markdown(const Report& report) {
     out += fmt::format("| {} | {} | {} | {} |\n", enforced ? sign(result.judgement) : "➖ not enforced",
                        escape_markdown(result.check), observed, limit);
   }
-  // In a block of code, whose fence no line of the command may end.
-  if (!record.command.empty() && record.command.find_first_of("`\n\r") == std::string::npos) {
-    out += fmt::format("\n```\n{}\n```\n", escape_terminal(record.command));
-  }
-  return out;
+  return out + command_block(record.command);
 }
 
 }  // namespace chamber

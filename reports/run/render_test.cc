@@ -60,6 +60,11 @@ Report hostile_report() {
   }
   for (FaultSpan& fault : report.timeline.faults) fault.name = fault.proof = kHostile;
   for (RoleSpan& role : report.timeline.roles) role.role = role.holder = kHostile;
+  report.errors = {{kHostile, kHostile, 3, kHostile, {kHostile, kHostile}}};
+  record.changed_defaults = {{kHostile, kHostile, kHostile, kHostile, kHostile}};
+  OutageSpan& outage = report.timeline.workloads[0].outages.at(0);
+  outage.only = kHostile;
+  for (OutagePart& part : outage.parts) part.evidence = part.setting = part.value = kHostile;
   report.timeline.marks = {{1, kHostile}};
   report.timeline.complete = false;
   report.timeline.incomplete_reason = kHostile;
@@ -138,8 +143,7 @@ TEST(StandIn, IsToldWithItsReason) {
   EXPECT_THAT(render_html(report),
               HasSubstr("server: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
   EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had&#58; no route to &#60;host&#62;."));
-  EXPECT_THAT(verdict_table(report, {.width = 120}),
-              HasSubstr("because zitadel could not be had: no route to <host>\n"));
+  EXPECT_THAT(verdict_table(report), HasSubstr("not as the real server; the report says why\nPASS"));
 }
 
 TEST(Html, AsksForNothingFromAnywhere) {

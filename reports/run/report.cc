@@ -7,6 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/document/special_file.h"
+#include "harness/history/memory_limit.h"
+#include "harness/history/reader.h"
+#include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
 #include "reports/run/failure_time.h"
 
@@ -38,11 +41,29 @@ Result<Report> load_report(const std::filesystem::path& folder) {
   report.record = CHAMBER_TRY(run_record_from_json(run).context((folder / kRunFile).string()));
   const auto verdict = CHAMBER_TRY(load_json(folder / kVerdictFile));
   report.verdict = CHAMBER_TRY(verdict_from_json(verdict).context((folder / kVerdictFile).string()));
-  report.timeline = CHAMBER_TRY(load_timeline(folder / kHistoryFile).context((folder / kHistoryFile).string()));
-  if (const std::optional<FailureTime> time = failure_time(report.verdict, report.timeline)) {
-    report.logs = load_server_logs(folder, report.record, report.timeline.origin_wall, time->from_s, time->until_s);
-  }
+  report.plan = load_plan_values(folder / "plan.json");
+  const std::filesystem::path history = folder / kHistoryFile;
+  const auto read_history = [&]() -> Result<void> {
+    add_history(CHAMBER_TRY(load_history(history).context(history.string())), folder, report);
+    return {};
+  };
+  CHAMBER_CHECK(unless_out_of_memory(history.string(), read_history));
+  report.logs = logs_of_failure(folder, report);
   return report;
+}
+
+void add_history(const History& history, const std::filesystem::path& folder, Report& report) {
+  TimelineBuilder builder;
+  for (const Operation& operation : history.operations) builder.add(operation);
+  report.timeline = builder.finish(history);
+  report.errors = error_examples(history);
+  add_outage_spans(history, folder, report);
+}
+
+ServerLogs logs_of_failure(const std::filesystem::path& folder, const Report& report) {
+  const std::optional<FailureTime> time = failure_time(report.verdict, report.timeline);
+  if (!time) return {};
+  return load_server_logs(folder, report.record, report.timeline.origin_wall, time->from_s, time->until_s);
 }
 
 Conclusion conclude(const Report& report) {

@@ -7,6 +7,8 @@
 
 #include "harness/base/result.h"
 #include "harness/check/verdict.h"
+#include "reports/evidence/error_examples.h"
+#include "reports/run/plan_values.h"
 #include "reports/run/run_record.h"
 #include "reports/run/server_logs.h"
 #include "reports/run/timeline.h"
@@ -18,6 +20,8 @@ struct Report {
   Verdict verdict;
   Timeline timeline;
   ServerLogs logs = {};  // from the time of the failure; empty when no check failed
+  PlanValues plan = {};
+  std::vector<ErrorExample> errors = {};
 };
 
 // Names inside a run folder.
@@ -29,9 +33,13 @@ inline constexpr const char* kJunitFile = "junit.xml";
 inline constexpr const char* kResultFile = "result.json";
 inline constexpr const char* kMarkdownFile = "summary.md";
 
-// Reads the three input files, and the logs of a failed run; the history is streamed, so memory does not grow with it.
+// Reads the three input files, the plan and the logs. The history must fit into memory, as for the checks.
 // An error of kind kInput names the file and what is wrong in it.
 [[nodiscard]] Result<Report> load_report(const std::filesystem::path& folder);
+// Fills in the timeline and the errors of a report that has its verdict and its plan.
+void add_history(const History& history, const std::filesystem::path& folder, Report& report);
+// For Report::logs.
+[[nodiscard]] ServerLogs logs_of_failure(const std::filesystem::path& folder, const Report& report);
 
 // What the run comes to: the checks' verdict, made worse by what no check sees. A failed clean-up or a secret in an
 // artifact is a fail; a run that ended early, a history cut short, or a search for secrets or a clean-up that was not

@@ -16,7 +16,7 @@ Result<void> save_large(const std::filesystem::path& path, std::int64_t count) {
   history.names = {"", "vault.register", "identity.token", "refused"};
   history.operations.reserve(static_cast<std::size_t>(count));
   Random random(1);
-  const Duration apart = std::chrono::hours(1) / count;
+  const Duration apart = Duration(std::chrono::hours(1)) / count;
   for (std::int64_t i = 0; i < count; ++i) {
     Operation operation;
     operation.intended = operation.start = test_instant(apart * i);
@@ -44,12 +44,12 @@ void BM_PageOfALargeRun(benchmark::State& state) {
   Report report = test_report();
   std::size_t page_bytes = 0;
   for ([[maybe_unused]] auto _ : state) {
-    Result<Timeline> timeline = load_timeline(history);
-    if (!timeline.ok()) {
-      state.SkipWithError(timeline.error().message().c_str());
+    const Result<History> loaded = load_history(history);
+    if (!loaded.ok()) {
+      state.SkipWithError(loaded.error().message().c_str());
       return;
     }
-    report.timeline = std::move(*timeline);
+    add_history(*loaded, folder / "", report);
     page_bytes = render_html(report).size();
   }
   state.SetItemsProcessed(state.iterations() * state.range(0));

@@ -45,6 +45,29 @@ TEST_F(Page, AFailureHasChartsOfItsOwnPeriod) {
   EXPECT_THAT(text, HasSubstr("data-areas=\"3\""));
 }
 
+TEST_F(Page, TheFirstScreenHasTheAnswerAndTheOutageAsABand) {
+  const std::string script = R"(
+    const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+    document.documentElement.dataset.fits = String(box(".answer").bottom < box("#overview").top && box("#overview").bottom < 720);
+    document.documentElement.dataset.aligned = String(Math.abs(box("#overview rect.outage").left - box("#overview .lane.fault rect").left) < 2);
+  )";
+  Report report = test_report();
+  report.verdict = Verdict::of({test_violation()});
+  const std::string text = dom(with_script(render_html(report), script), {"--window-size=1280,720"});
+  EXPECT_THAT(text, HasSubstr("data-fits=\"true\""));
+  EXPECT_THAT(text, HasSubstr("data-aligned=\"true\""));
+}
+
+TEST_F(Page, ASlowLoadShowsNoFailureBeforeTheFault) {
+  const std::string script = R"(
+    const left = (selector) => document.querySelector(`#overview ${selector}`).getBBox().x;
+    document.documentElement.dataset.early = String(left(".area.fail") < left(".lane.fault rect") - 0.5);
+  )";
+  Report report = test_report();
+  add_history(test_slow_history(), folder_ / "", report);
+  EXPECT_THAT(dom(with_script(render_html(report), script)), HasSubstr("data-early=\"false\""));
+}
+
 TEST_F(Page, PolicyRefusesAnyOtherScript) {
   const std::string page =
       replaced(render_html(test_report()), "</h1>", "</h1><script>document.documentElement.dataset.hostile=1</script>");

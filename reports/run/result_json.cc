@@ -1,4 +1,5 @@
 #include "harness/document/json_value.h"
+#include "reports/answer/answer.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 
@@ -21,6 +22,7 @@ struct Document {
   Timeline observed;
   std::string known_defect;
   std::vector<DefectFinding> known_defects;
+  std::string headline;
 
   [[nodiscard]] int code() const { return exit_code(conclusion.judgement); }
 };
@@ -47,6 +49,17 @@ Shape<ErrorCount> error_shape() {
       .required("last_s", &E::last_s, any_number(), "");
 }
 
+Shape<OutageSpan> outage_span_shape() {
+  using O = OutageSpan;
+  Object<O> outage("an outage");
+  outage.required("start_s", &O::start_s, any_number(), "").required("end_s", &O::end_s, any_number(), "");
+  add_derived<O, double>(
+      outage, "length_s", any_number(), [](const O& one) { return one.length_s(); }, "");
+  return outage.required("recovered", &O::recovered, flag(), "false: the load ended first.")
+      .required("only", &O::only, any_text(), "The one kind of operation that was down for the whole time, or empty.")
+      .required("parts", &O::parts, many(outage_part_shape()), "They add up to the outage.");
+}
+
 Shape<WorkloadTimeline> workload_shape() {
   using W = WorkloadTimeline;
   const Shape<std::uint64_t> number = count<std::uint64_t>();
@@ -58,7 +71,8 @@ Shape<WorkloadTimeline> workload_shape() {
       .required("fail", &W::fail, number, "")
       .required("unknown", &W::unknown, number, "");
   add_nullable(workload, "latency_ms", &W::latency, latency_shape(), "null: nothing was ok.");
-  return workload.required("errors", &W::errors, many(error_shape()), "");
+  return workload.required("errors", &W::errors, many(error_shape()), "")
+      .optional("outages", &W::outages, many(outage_span_shape()), "");
 }
 
 Shape<FaultSpan> fault_span_shape() {
@@ -115,6 +129,8 @@ Shape<Document> make_document_shape() {
   return shape.required("run", &D::run, run_record_shape(), "")
       .required("verdict", &D::verdict, verdict_shape(), "")
       .required("observed", &D::observed, observed_shape(), "")
+      .optional("headline", &D::headline, any_text(),
+                "The reason for the judgement, for people. Its wording may change.")
       .optional("known_defect", &D::known_defect, any_text(),
                 "The declared defects that explain every failed check; empty for a pass and for an ordinary failure.")
       .optional("known_defects", &D::known_defects, many(defect_finding_shape()),
@@ -131,7 +147,7 @@ const Shape<Document>& document_shape() {
 std::string render_json(const Report& report) {
   const nlohmann::json json =
       write_json(document_shape(), {conclude(report), report.record, report.verdict, report.timeline,
-                                    known_defect_of(report), defect_findings(report)});
+                                    known_defect_of(report), defect_findings(report), answer_of(report).headline});
   return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 

@@ -52,6 +52,16 @@ Shape<RunRecord::Engine> engine_shape() {
       .required("nodes", &E::nodes, texts(), "");
 }
 
+Shape<RunRecord::ChangedDefault> changed_default_shape() {
+  using C = RunRecord::ChangedDefault;
+  return Object<C>("a changed default")
+      .required("server", &C::server, any_text(), "")
+      .required("setting", &C::setting, any_text(), "")
+      .required("value", &C::value, any_text(), "")
+      .required("upstream", &C::upstream, any_text(), "")
+      .required("affects", &C::affects, any_text(), "");
+}
+
 Shape<RunRecord::BringUp> bring_up_shape() {
   using T = RunRecord::BringUpTask;
   const Shape<T> task = Object<T>("a task")
@@ -166,6 +176,8 @@ Shape<RunRecord> make_shape() {
       .required("command", &R::command, any_text(), "Repeats the run.")
       .required("host", &R::host, host_shape(), "")
       .required("engines", &R::engines, many(engine_shape()), "")
+      .optional("changed_defaults", &R::changed_defaults, many(changed_default_shape()),
+                "The built-in servers' settings that differ from upstream's defaults and can change the result.")
       .required("bring_up", &R::bring_up, bring_up_shape(), "")
       .required("faults", &R::faults, many(fault_shape()), "")
       .optional("services", &R::services, many(service_shape()),

@@ -126,6 +126,15 @@ struct RunRecord {
     bool affected = false;      // `ran` is one of `versions`
   };
 
+  // A setting of a built-in server that is not upstream's default.
+  struct ChangedDefault {
+    std::string server;    // "Patroni"
+    std::string setting;   // "ttl"
+    std::string value;     // "8"
+    std::string upstream;  // "30"
+    std::string affects;   // "the time to detect a lost primary"
+  };
+
   std::string run;  // id
   Scenario scenario;
   Stack stack;
@@ -136,6 +145,7 @@ struct RunRecord {
   std::string command;  // repeats the run, pasted into a shell
   Host host;
   std::vector<Engine> engines;
+  std::vector<ChangedDefault> changed_defaults;
   BringUp bring_up;
   std::vector<Fault> faults;
   std::vector<Service> services;

@@ -3,11 +3,12 @@
 
 #include "harness/base/utf8.h"
 #include "harness/check/evidence.h"
+#include "reports/answer/answer.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
+#include "reports/run/needs_person.h"
 #include "reports/run/render.h"
-#include "reports/run/stand_in.h"
 
 namespace chamber {
 namespace {
@@ -32,13 +33,13 @@ class Writer {
   }
 
   // Foreign text from `indent` on, broken at spaces.
-  [[nodiscard]] std::string wrapped(std::string_view text, std::size_t indent) const {
+  [[nodiscard]] std::string wrapped(std::string_view text, std::size_t indent, bool dimmed = true) const {
     const std::size_t width = std::max<std::size_t>(options_.width, indent + 20) - indent;
     const std::string safe = escape_terminal(text);
     std::string out;
     std::string line;
     const auto end_line = [&] {
-      out += std::string(indent, ' ') + dim(line) + "\n";
+      out += std::string(indent, ' ') + (dimmed ? dim(line) : line) + "\n";
       line.clear();
     };
     std::string_view rest = safe;
@@ -95,18 +96,32 @@ bool is_automatic_pass(const CheckResult& result) {
          std::ranges::any_of(kAutomatic, [&](std::string_view name) { return result.check.starts_with(name); });
 }
 
+std::string verdict_word(const Writer& writer, Judgement judgement) {
+  constexpr std::array<std::string_view, 3> kVerdictWords = {"PASS", "FAIL", "INCONCLUSIVE"};
+  return writer.judged(judgement, kVerdictWords.at(static_cast<std::size_t>(judgement)));
+}
+
+// The headline and the command are not wrapped, so that they can be copied.
+std::string answer_lines(const Writer& writer, Judgement judgement, const RunAnswer& answer) {
+  constexpr std::size_t kIndent = 16;
+  std::string out =
+      fmt::format("{}: {}\n", verdict_word(writer, judgement), writer.bold(escape_terminal(answer.headline)));
+  for (const RunAnswer::Line& line : answer.lines) {
+    out += writer.wrapped(line.text, kIndent, false).replace(2, line.label.size(), writer.dim(line.label));
+  }
+  if (!answer.command.empty()) out += std::string(kIndent, ' ') + writer.bold(escape_terminal(answer.command)) + "\n";
+  return out + "\n";
+}
+
 std::string last_line(const Writer& writer, Judgement judgement, const Verdict& verdict, std::string_view remark = {}) {
-  const std::string_view word = judgement == Judgement::kPass   ? "PASS"
-                                : judgement == Judgement::kFail ? "FAIL"
-                                                                : "INCONCLUSIVE";
-  return fmt::format("{}{}  {}\n", writer.judged(judgement, word), remark, checks_text(verdict));
+  return fmt::format("{}{}  {}\n", verdict_word(writer, judgement), remark, checks_text(verdict));
 }
 
 }  // namespace
 
 std::string verdict_lines(const Verdict& verdict, const TableOptions& options) {
   const Writer writer(options);
-  std::string out;
+  std::string out = answer_lines(writer, verdict.overall, answer_of(verdict));
   for (const CheckResult& result : verdict.results) out += check_lines(writer, result);
   return out + last_line(writer, verdict.overall, verdict);
 }
@@ -115,9 +130,13 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
   const Writer writer(options);
   const RunRecord& record = report.record;
   const Conclusion conclusion = conclude(report);
-  std::string out = fmt::format("{}  {}\n", writer.bold(escape_terminal(record.scenario.name)),
-                                writer.dim(escape_terminal(fmt::format("run {}, seed {}, {}", record.run, record.seed,
-                                                                       seconds_text(record.duration_s)))));
+  const RunAnswer answer = answer_of(report);
+  const std::string urgent = escape_terminal(needs_person(report.verdict));
+  std::string out = urgent.empty() ? "" : writer.judged(Judgement::kFail, urgent) + "\n";
+  out += answer_lines(writer, conclusion.judgement, answer);
+  out += fmt::format("{}  {}\n", writer.bold(escape_terminal(record.scenario.name)),
+                     writer.dim(escape_terminal(fmt::format("run {}, seed {}, {}", record.run, record.seed,
+                                                            seconds_text(record.duration_s)))));
   std::uint64_t folded = 0;
   for (const CheckResult& result : report.verdict.results) {
     if (options.brief && is_automatic_pass(result)) {
@@ -133,9 +152,8 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
     out += check_lines(writer, automatic);
   }
   for (const std::string& component : stand_ins(record)) {
-    out += fmt::format("  {} {} ran as a stand-in, not as the real server\n",
+    out += fmt::format("  {} {} ran as a stand-in, not as the real server; the report says why\n",
                        writer.judged(Judgement::kInconclusive, "! stand-in     "), escape_terminal(component));
-    out += writer.wrapped(source_of_stand_in(record, component), 18);
   }
   for (const DefectFinding& finding : defect_findings(report)) out += writer.wrapped(finding.text, 2);
   std::string_view remark = known_defect_of(report).empty() ? "" : ", known defect";
@@ -143,7 +161,8 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
     remark = ", as expected: this run is broken on purpose";
   }
   out += last_line(writer, conclusion.judgement, report.verdict, remark);
-  for (const std::string& reason : conclusion.reasons) out += writer.wrapped(reason, 2);
+  // Evidence may have pushed the answer off the screen.
+  if (conclusion.judgement != Judgement::kPass) out += fmt::format("  {}\n", escape_terminal(answer.headline));
   return out;
 }
 

@@ -86,6 +86,27 @@ inline History test_history() {
   return history;
 }
 
+// Four requests a second. All fail for the 8 s of a fault, which starts in the middle of a second.
+inline History test_slow_history() {
+  using std::chrono::milliseconds;
+  History history;
+  history.origin = test_instant(Duration::zero());
+  for (int at_ms = 0; at_ms < 30'000; at_ms += 250) {
+    Operation& operation = history.operations.emplace_back();
+    const bool down = at_ms >= 5750 && at_ms < 13'750;
+    operation.intended = operation.start = test_instant(milliseconds(at_ms));
+    operation.end = operation.start + milliseconds(2);
+    operation.workload = history.intern("shop.orders");
+    operation.outcome = down ? Outcome::kFail : Outcome::kOk;
+    operation.error = history.intern(down ? "status 503" : "");
+  }
+  history.events = {{test_instant(milliseconds(5700)), EventKind::kFaultStart, "kill shop-0", ""},
+                    {test_instant(milliseconds(5710)), EventKind::kFaultProved, "kill shop-0", "gone"},
+                    {test_instant(milliseconds(13'700)), EventKind::kFaultEnd, "kill shop-0", ""}};
+  history.complete_until = test_instant(milliseconds(30'000));
+  return history;
+}
+
 inline RunRecord::BringUp test_bring_up() {
   RunRecord::BringUp bring_up{.total_s = 8.12, .tasks = {}};
   const auto task = [&](const char* name, const char* phase, double start, double end, std::vector<std::string> after,
@@ -185,10 +206,7 @@ inline Report test_report() {
   Report report;
   report.record = test_record();
   report.verdict = test_verdict();
-  const History history = test_history();
-  TimelineBuilder builder;
-  for (const Operation& operation : history.operations) builder.add(operation);
-  report.timeline = builder.finish(history);
+  add_history(test_history(), "no such folder", report);
   return report;
 }
 

@@ -9,13 +9,13 @@
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
 #include "harness/check/service/passes.h"
-#include "harness/history/reader.h"
+#include "harness/load/first_failures.h"
 
 namespace chamber {
 namespace {
 
 constexpr std::int64_t kMostFineBins = 4096;   // of one workload, while collecting
-constexpr std::int64_t kMostBins = 600;        // of one workload, on the page
+constexpr std::int64_t kMostBins = 600;        // of one workload, on the page, until they are a second wide
 constexpr double kFewestPerBin = 20;           // operations, on average: below it a rate is a comb
 constexpr double kFewestPerQuantile = 100;     // operations, on average: below it p99 is the maximum …
 constexpr std::int64_t kFewestQuantiles = 40;  // … which it must be rather than have fewer points than this
@@ -131,7 +131,8 @@ std::vector<Mark> marks_of(const History& about) {
     if (event.kind == EventKind::kBroken) marks.push_back({at, "broken: " + event.detail});
     const bool is_for_a_check = event.subject.starts_with(kDiskUseNote) || event.subject.starts_with(kTestRoundNote) ||
                                 event.subject.starts_with(kHealthyNode) ||
-                                event.subject.starts_with(kComponentOfLoad) || event.subject == kAlertsSeen;
+                                event.subject.starts_with(kComponentOfLoad) || event.subject == kAlertsSeen ||
+                                event.subject.starts_with(load::kFirstFailureNote);
     if (event.kind == EventKind::kNote && !is_for_a_check) {
       marks.push_back({at, event.detail.empty() ? event.subject : event.subject + ": " + event.detail});
     }
@@ -168,6 +169,7 @@ void TimelineBuilder::Bin::merge(const Bin& other) {
   unknown += other.unknown;
   ok.merge(other.ok);
   wait = std::max(wait, other.wait);
+  failing_from = std::min(failing_from, other.failing_from);
 }
 
 std::vector<TimelineBuilder::Bin> TimelineBuilder::joined(const std::vector<Bin>& bins, std::int64_t join) {
@@ -235,6 +237,7 @@ void TimelineBuilder::add(const Operation& operation) {
   }
   (operation.outcome == Outcome::kFail ? bin.fail : bin.unknown) += 1;
   if (ended) bin.wait = std::max(bin.wait, time_taken(operation));
+  bin.failing_from = std::min(bin.failing_from, operation.intended);
   Errors& errors = workload.errors[{operation.error, operation.outcome}];
   ++errors.count;
   errors.first = std::min(errors.first, operation.intended);
@@ -265,9 +268,11 @@ WorkloadTimeline TimelineBuilder::series(const Workload& workload, const History
 
   const auto fine = static_cast<std::int64_t>(workload.bins.size());
   const auto operations = static_cast<double>(result.operations());
-  const std::int64_t join = bins_to_join(fine, width_ns_, [&](std::int64_t bins) {
+  const std::int64_t smooth = bins_to_join(fine, width_ns_, [&](std::int64_t bins) {
     return bins <= kMostBins && operations / static_cast<double>(bins) >= kFewestPerBin;
   });
+  // Wider bins than a second would blur an outage.
+  const std::int64_t join = std::clamp<std::int64_t>(1'000'000'000 / width_ns_, 1, smooth);
   const double width_s = static_cast<double>(width_ns_) / 1e9;
   result.bin_s = width_s * static_cast<double>(join);
   result.first_s = static_cast<double>(workload.first_bin) * width_s -
@@ -281,6 +286,7 @@ WorkloadTimeline TimelineBuilder::series(const Workload& workload, const History
     shown.unknown = bin.unknown;
     if (bin.ok.count() > 0) shown.greatest_ms = ms(bin.ok.greatest());
     if (bin.wait != Duration::min()) shown.wait_ms = ms(bin.wait);
+    if (bin.fail + bin.unknown > 0) shown.failing_from_s = since_s(about.origin, bin.failing_from);
   }
   const auto count = static_cast<std::int64_t>(bins.size());
   // One bin may stand for more nanoseconds than fit, when a damaged file holds times far apart.
@@ -318,13 +324,6 @@ Timeline TimelineBuilder::finish(const History& about) const {
   timeline.roles = roles_of(about, timeline.until_s);
   timeline.marks = marks_of(about);
   return timeline;
-}
-
-Result<Timeline> load_timeline(const std::filesystem::path& history) {
-  TimelineBuilder builder;
-  const History about = CHAMBER_TRY(scan_history(
-      history, [&](const Operation& operation, std::span<const std::int64_t>) { builder.add(operation); }));
-  return builder.finish(about);
 }
 
 }  // namespace chamber

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,6 +11,7 @@
 #include "harness/base/result.h"
 #include "harness/history/history.h"
 #include "harness/load/histogram.h"
+#include "reports/outage/parts.h"
 
 namespace chamber {
 
@@ -37,8 +37,19 @@ struct TimelineBin {
   std::uint64_t ok = 0;
   std::uint64_t fail = 0;
   std::uint64_t unknown = 0;
-  std::optional<double> greatest_ms;  // latency of what was ok; none: nothing was
-  std::optional<double> wait_ms;      // the longest that an operation which was not ok took to end
+  std::optional<double> greatest_ms;     // latency of what was ok; none: nothing was
+  std::optional<double> wait_ms;         // the longest that an operation which was not ok took to end
+  std::optional<double> failing_from_s;  // the first intended start of such an operation
+};
+
+struct OutageSpan {
+  double start_s = 0;
+  double end_s = 0;
+  bool recovered = true;  // false: the load ended first
+  std::string only;       // the one kind of operation that was down for the whole time; often empty
+  std::vector<OutagePart> parts;
+
+  [[nodiscard]] double length_s() const { return end_s - start_s; }
 };
 
 struct WorkloadTimeline {
@@ -57,6 +68,7 @@ struct WorkloadTimeline {
   std::uint64_t final_operations = 0;     // made after the load, to see what was left; in no bin and in no total
   std::optional<LatencySummary> latency;  // over the whole load
   std::vector<ErrorCount> errors;         // most frequent first
+  std::vector<OutageSpan> outages;        // by start; see add_outage_spans()
   std::string not_started;                // what the load could not start in time, in its own words; often empty
 
   [[nodiscard]] std::uint64_t operations() const { return ok + fail + unknown; }
@@ -108,6 +120,7 @@ class TimelineBuilder {
     std::uint64_t unknown = 0;
     load::Histogram ok;
     Duration wait = Duration::min();
+    Instant failing_from = Instant::max();
     void merge(const Bin& other);
   };
   struct Errors {
@@ -132,8 +145,5 @@ class TimelineBuilder {
   bool last_step_was_two_ = false;
   std::map<std::uint16_t, Workload> workloads_;
 };
-
-// Streams over a file of harness/history.
-[[nodiscard]] Result<Timeline> load_timeline(const std::filesystem::path& history);
 
 }  // namespace chamber

@@ -55,7 +55,8 @@ TEST(Timeline, NoCountAndNoExtremeIsLostHoweverLongTheRun) {
     const Timeline timeline = builder.finish(empty_history());
     ASSERT_EQ(timeline.workloads.size(), 1U);
     const WorkloadTimeline& workload = timeline.workloads[0];
-    EXPECT_LE(workload.bins.size(), 600U);
+    EXPECT_LE(workload.bins.size(), span_ms < 600'000 ? 600U : 4096U);
+    EXPECT_TRUE(workload.bin_s <= 1 || span_ms > 4'000'000) << workload.bin_s;
     EXPECT_EQ(std::tie(workload.ok, workload.fail, workload.unknown), std::tie(ok, fail, unknown));
     TimelineBin sum;
     for (const TimelineBin& bin : workload.bins) {
@@ -199,7 +200,7 @@ TEST(Timeline, SurvivesTimesThatNoRunHas) {
   builder.add(wild);
   const Timeline timeline = builder.finish(empty_history());
   EXPECT_EQ(timeline.workloads[0].operations(), 4U);
-  EXPECT_LE(timeline.workloads[0].bins.size(), 600U);
+  EXPECT_LE(timeline.workloads[0].bins.size(), 4096U);
 }
 
 }  // namespace

@@ -1,0 +1,102 @@
+#include "reports/answer/answer.h"
+
+#include <algorithm>
+
+#include "reports/answer/diagnosis.h"
+#include "reports/answer/observations.h"
+#include "reports/answer/symptoms.h"
+#include "reports/format/figures.h"
+
+namespace chamber {
+namespace {
+
+std::string first_sentences(const std::vector<std::string>& sentences) {
+  constexpr std::size_t kMostSentences = 2;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(sentences.size(), kMostSentences); ++i) add_sentence(text, sentences[i]);
+  if (sentences.size() > kMostSentences)
+    text += fmt::format(" The checks below have {} more.", sentences.size() - kMostSentences);
+  return text;
+}
+
+std::string data_sentences(const Verdict& verdict) {
+  std::vector<std::string> found;
+  for (const Symptom& symptom : symptoms_of(verdict)) {
+    if (symptom.is_of_data()) found.push_back(symptom.text);
+  }
+  std::string text = first_sentences(found);
+  add_sentence(text, intact_data_sentences(verdict));
+  if (!text.empty()) return text;
+  return std::ranges::any_of(verdict.results, is_check_of_data) ? "No enforced check confirmed that the data is intact."
+                                                                : "This run did not check for lost or stale data.";
+}
+
+// Those that neither the headline nor the line on data has.
+std::string further_failures(const Verdict& verdict) {
+  const std::vector<Symptom> symptoms = symptoms_of(verdict);
+  std::vector<std::string> further;
+  for (std::size_t i = 1; i < symptoms.size(); ++i) {
+    if (!symptoms[i].is_of_data()) further.push_back(symptoms[i].text);
+  }
+  return first_sentences(further);
+}
+
+std::string tolerated_sentences(const Verdict& verdict) {
+  const std::vector<Symptom> symptoms = tolerated_symptoms_of(verdict);
+  if (symptoms.empty()) return "";
+  return symptoms.front().text + as_sentence(" Reason: " + symptoms.front().check->not_enforced);
+}
+
+std::string undecided_sentences(const Verdict& verdict, const std::string& headline) {
+  std::vector<std::string> undecided;
+  for (const CheckResult& check : verdict.results) {
+    if (check.judgement != Judgement::kInconclusive || check.check == "harness in time") continue;
+    if (headline.find(check.summary) != std::string::npos) continue;
+    undecided.push_back(as_sentence(check.check + ": " + check.summary));
+  }
+  return first_sentences(undecided);
+}
+
+RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, const std::string& test) {
+  const RunDiagnosis diagnosis = diagnose_run(report, conclusion);
+  RunAnswer answer{diagnosis.headline, {}, diagnosis.command};
+  const auto add = [&](const char* label, const std::string& text) {
+    if (!text.empty() && answer.headline.find(text) == std::string::npos) answer.lines.push_back({label, text});
+  };
+  for (const std::string& reason : conclusion.reasons) add("Problem", reason);
+  add("Test", test);
+  add("Downtime", downtime_sentences(report));
+  add("Data", data_sentences(report.verdict));
+  add("Errors", error_sentences(report));
+  add("Also failed", further_failures(report.verdict));
+  if (conclusion.judgement != Judgement::kFail) {
+    add("Not enforced", tolerated_sentences(report.verdict));
+    add("Undecided", undecided_sentences(report.verdict, answer.headline));
+  }
+  add("Likely cause", diagnosis.cause);
+  if (const std::size_t changed = report.record.changed_defaults.size(); changed > 0) {
+    add("Servers",
+        fmt::format("They differ from upstream's defaults in {}, which the report lists.", plural(changed, "setting")));
+  }
+  add("Next step", diagnosis.next);
+  return answer;
+}
+
+}  // namespace
+
+RunAnswer answer_of(const Report& report) {
+  std::string test = test_sentences(report.timeline);
+  if (report.record.broken_on_purpose) {
+    add_sentence(test, "The system was broken on purpose.");
+    add_sentence(test, report.plan.at("fails_when.about"));
+  }
+  return assembled_answer(report, conclude(report), test);
+}
+
+RunAnswer answer_of(const Verdict& verdict) {
+  Report report;
+  report.verdict = verdict;
+  return assembled_answer(report, {verdict.overall, {}}, "");
+}
+
+}  // namespace chamber

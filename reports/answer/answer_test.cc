@@ -1,0 +1,200 @@
+// The answer reads the checks' summaries, so these tests run the real checks.
+#include "reports/answer/answer.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/check/noise/shared_processors.h"
+#include "harness/check/run_checks.h"
+#include "harness/check/run_facts.h"
+#include "harness/check/safety/no_lost_acks.h"
+#include "harness/check/safety/stale_reads.h"
+#include "harness/check/service/outage.h"
+#include "reports/run/needs_person.h"
+#include "reports/run/render.h"
+#include "reports/run/test_runs.h"
+
+namespace chamber {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+Report judged_report(const History& history, std::vector<CheckResult> results) {
+  Report report;
+  report.record = test_record();
+  report.record.command = "chamber run shop";
+  report.plan.by_path = {{"load[0].rate", "25/s"}, {"load[1].rate", "1/s"}, {"duration", "30s"}};
+  report.verdict = Verdict::of(std::move(results));
+  add_history(history, "no such folder", report);
+  return report;
+}
+
+std::string answer_line(const Report& report, const std::string& label) {
+  for (const RunAnswer::Line& line : answer_of(report).lines) {
+    if (line.label == label) return line.text;
+  }
+  return "";
+}
+
+// Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
+History appends_with(int lost, int doubled) {
+  History history = test_slow_history();
+  std::vector<std::int64_t> stored;
+  std::int64_t value = 0;
+  for (Operation& operation : history.operations) {
+    operation.function = Function::kAppend;
+    operation.value = ++value;
+    if (operation.outcome == Outcome::kOk && value > lost)
+      stored.insert(stored.end(), value <= lost + doubled ? 2U : 1U, value);
+  }
+  Operation read = history.operations.back();
+  read.function = Function::kRead;
+  read.value.reset();
+  read.final = true;
+  read.intended = read.start = read.end = history.complete_until;
+  history.set_payload(read, stored);
+  history.operations.push_back(read);
+  return history;
+}
+
+CheckResult acks_checked(const History& history) {
+  return check_no_lost_acks(history, {.workload = "shop.orders"});
+}
+
+CheckResult outage_checked(const History& history, int limit_s) {
+  return check_outage(history, {.workload = "shop.orders", .at_most = std::chrono::seconds(limit_s)});
+}
+
+TEST(Answer, APassSaysWhatWasDoneAndWhatClientsSaw) {
+  const Report report = test_report();
+  EXPECT_THAT(answer_of(report).headline, AllOf(HasSubstr("outage was 2.0"), HasSubstr("within the limit of 15 s")));
+  EXPECT_THAT(answer_line(report, "Test"),
+              AllOf(HasSubstr("8,800 requests"), HasSubstr("killed vault-0 (the leader) at 10.4 s"),
+                    HasSubstr("moved to vault-2 at 12.4 s")));
+  EXPECT_EQ(answer_line(report, "Data"), "No data was lost and no read was stale in vault.register.");
+  EXPECT_THAT(answer_line(report, "Downtime"), HasSubstr("identity.token had no outage"));
+  EXPECT_THAT(answer_line(report, "Errors"), HasSubstr("commonest error was \"500 local node not active"));
+}
+
+TEST(Answer, DuplicatesLeadEveryFormWithTheirLikelyCause) {
+  const History history = appends_with(0, 7);
+  const Report report = judged_report(history, {outage_checked(history, 2), acks_checked(history)});
+  const std::string headline = "7 writes of shop.orders were applied twice.";
+  EXPECT_THAT(verdict_table(report), StartsWith("FAIL: " + headline + "\n"));
+  EXPECT_THAT(verdict_lines(report.verdict), StartsWith("FAIL: " + headline + "\n"));
+  for (const std::string& text : {render_html(report), render_markdown(report), render_json(report)}) {
+    EXPECT_LT(text.find(headline), text.find("0 lost"));
+  }
+  EXPECT_THAT(answer_line(report, "Likely cause"), StartsWith("A retry."));
+  EXPECT_EQ(answer_line(report, "Also failed"), "shop.orders was down for 8 s, and at most 2 s is allowed.");
+  EXPECT_THAT(render_html(report), AllOf(HasSubstr(">present 2 times: append(0, 1)</text>"),
+                                         HasSubstr("kill shop-0, 5.700s to 13.700s</text>")));
+}
+
+TEST(Answer, LostWritesComeBeforeTheStaleReadsThatFollowFromThem) {
+  const History history = appends_with(1, 0);
+  Report report = judged_report(history, {check_no_stale_reads(history, "shop.orders"), acks_checked(history)});
+  EXPECT_EQ(answer_of(report).headline, "1 acknowledged write of shop.orders was lost.");
+  EXPECT_EQ(answer_of(report).command, "");
+  report.plan.by_path["stack.postgres.replication"] = "asynchronous";
+  EXPECT_EQ(answer_of(report).command, "chamber run shop --set stack.postgres.replication=synchronous");
+}
+
+TEST(Answer, ClaimsNothingAboutDataThatWasNotVerified) {
+  History history = appends_with(3, 0);
+  EXPECT_THAT(answer_line(judged_report(history, {outage_checked(history, 10)}), "Data"), HasSubstr("did not check"));
+  Check skipped{"no_lost_acks shop.orders", acks_checked};
+  skipped.not_enforced = "replication is asynchronous";
+  const Report tolerant = judged_report(history, run_checks(history, {&skipped, 1}).results);
+  EXPECT_THAT(verdict_table(tolerant), AllOf(StartsWith("PASS: Every enforced check passed, but"),
+                                             HasSubstr("3 acknowledged writes"), Not(HasSubstr("No data was lost"))));
+  history.operations.pop_back();
+  EXPECT_THAT(verdict_table(judged_report(history, {acks_checked(history)})),
+              AllOf(StartsWith("INCONCLUSIVE"), Not(HasSubstr("No data was lost"))));
+}
+
+TEST(Answer, ACrowdedCellAsksForCpuAndALowerRateInItsFirstLine) {
+  History history = appends_with(0, 0);
+  history.events = {{history.origin, EventKind::kLoadStart, "shop.orders", ""},
+                    {test_instant(std::chrono::seconds(5)), EventKind::kNote, std::string(kSharedProcessors),
+                     shares_text(std::vector<double>(100, 8))}};
+  std::vector<Check> checks = {{"outage shop.orders", [](const History& one) { return outage_checked(one, 2); }},
+                               {"no_lost_acks shop.orders", acks_checked}};
+  checks[0].judges_time = true;
+  Report report = judged_report(history, run_checks(history, checks).results);
+  EXPECT_THAT(
+      verdict_table(report),
+      AllOf(StartsWith(
+                "INCONCLUSIVE: The cell needs more CPU than it got; try a lower rate: --set 'load[0].rate=12/s'\n"),
+            HasSubstr("No data was lost"), HasSubstr("troubleshooting.md"), Not(HasSubstr("enough CPU"))));
+  report.record.command = "chamber replay RUN";
+  EXPECT_THAT(verdict_table(report), Not(HasSubstr("--set")));
+}
+
+TEST(Answer, OtherInconclusiveRunsSayWhyAndWhatToTry) {
+  History history = test_slow_history();
+  history.operations.resize(40);
+  Report report = judged_report(history, {outage_checked(history, 60)});
+  EXPECT_EQ(answer_of(report).command, "chamber run shop --set duration=60s");
+  EXPECT_THAT(answer_line(report, "Downtime"), AllOf(HasSubstr("at least"), HasSubstr("had not recovered")));
+  history.events[1] = {history.events[1].at, EventKind::kFaultNotProved, "kill shop-0", "it still answers"};
+  report = judged_report(history, {check_faults_proved(history)});
+  EXPECT_EQ(answer_of(report).headline, "The fault \"kill shop-0\" was not seen to take effect: it still answers.");
+  EXPECT_THAT(answer_line(report, "Test"), Not(HasSubstr("killed")));
+}
+
+TEST(Answer, AFailedCleanUpIsTheReasonWhenNoCheckFailed) {
+  Report report = test_report();
+  report.record.cleanup = RunRecord::Cleanup{.ok = false, .left = {"a mount"}};
+  EXPECT_EQ(answer_of(report).headline, "The clean-up left: a mount.");
+  EXPECT_EQ(answer_of(report).command, "chamber reap");
+}
+
+TEST(Answer, ANodeThatNeedsAPersonComesBeforeEverything) {
+  CheckResult left;
+  left.check = kLeftAsFound;
+  left.judgement = Judgement::kFail;
+  left.summary = "vault-1 needs a person";
+  const Report report = judged_report(test_history(), {test_violation(), left});
+  EXPECT_THAT(verdict_table(report), StartsWith("vault-1 needs a person\nFAIL"));
+  EXPECT_THAT(render_markdown(report), StartsWith("**vault-1 needs a person**\n"));
+  const std::string page = render_html(report);
+  EXPECT_LT(page.find(left.summary), page.find("<header"));
+}
+
+TEST(Answer, ASlowLoadHasBinsOfASecondAndTheChecksOutage) {
+  const History history = test_slow_history();
+  const Report report = judged_report(history, {outage_checked(history, 2)});
+  const WorkloadTimeline& workload = report.timeline.workloads.at(0);
+  EXPECT_LE(workload.bin_s, 1);
+  ASSERT_EQ(workload.outages.size(), 1U);
+  EXPECT_NEAR(workload.outages[0].start_s, 5.75, 1e-6);
+  EXPECT_NEAR(workload.outages[0].length_s(), report.verdict.results[0].budget->observed, 1e-6);
+}
+
+// Logins fail for 8.2 s. Cached reads fail only in two shorter periods, which cover most of those failures.
+TEST(Answer, TheOutageOfOneKindIsCountedWhole) {
+  History history = test_slow_history();
+  Operation operation = history.operations.front();
+  history.operations.clear();
+  for (int at_ms = 0; at_ms < 30'000; at_ms += 50) {
+    const bool is_login = at_ms % 200 == 0;
+    const bool between = at_ms >= 11'000 && at_ms < 12'500;
+    if (is_login && between) continue;
+    const bool down = at_ms >= 6000 && at_ms < 14'200 && !between;
+    operation.intended = operation.start = test_instant(std::chrono::milliseconds(at_ms));
+    operation.end = operation.start + std::chrono::milliseconds(2);
+    operation.function = is_login ? Function::kIssue : Function::kUse;
+    operation.outcome = down ? Outcome::kFail : Outcome::kOk;
+    history.operations.push_back(operation);
+  }
+  const Report report = judged_report(history, {outage_checked(history, 6)});
+  EXPECT_THAT(answer_of(report).headline, HasSubstr("down for 8.2 s"));
+  EXPECT_THAT(answer_line(report, "Downtime"), HasSubstr("down for 8.2 s"));
+}
+
+}  // namespace
+}  // namespace chamber

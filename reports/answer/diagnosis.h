@@ -1,0 +1,19 @@
+// Why a run has its verdict, and what to do next.
+#pragma once
+
+#include <string>
+
+#include "reports/run/report.h"
+
+namespace chamber {
+
+struct RunDiagnosis {
+  std::string headline;
+  std::string cause = {};  // likely, not proven; may be empty
+  std::string next = {};
+  std::string command = {};  // may be empty
+};
+
+[[nodiscard]] RunDiagnosis diagnose_run(const Report& report, const Conclusion& conclusion);
+
+}  // namespace chamber

@@ -1,0 +1,195 @@
+#include "reports/answer/observations.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "harness/base/utf8.h"
+#include "reports/answer/symptoms.h"
+#include "reports/evidence/outage_spans.h"
+#include "reports/format/figures.h"
+
+namespace chamber {
+namespace {
+
+constexpr std::size_t kMostNamed = 3;
+
+// "a, b and c"
+std::string spoken_list(std::vector<std::string> items) {
+  if (items.size() < 2) return items.empty() ? "" : items.front();
+  const std::string last = items.back();
+  items.pop_back();
+  return fmt::format("{} and {}", fmt::join(items, ", "), last);
+}
+
+bool is_leading_role(const std::string& role) {
+  return role.ends_with(".leader") || role.ends_with(".primary");
+}
+
+std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
+  static const std::map<std::string, std::string> kVerbs = {
+      {"kill", "killed"},       {"pause", "paused"},          {"stop", "stopped"},
+      {"restart", "restarted"}, {"partition", "partitioned"}, {"lose_power", "cut the power of"}};
+  const std::string kind = fault.name.substr(0, fault.name.find(' '));
+  std::string text =
+      kVerbs.contains(kind) ? kVerbs.at(kind) + fault.name.substr(kind.size()) : fmt::format("ran \"{}\"", fault.name);
+  if (!fault.proved.value_or(false)) return fmt::format("tried \"{}\" at {:.1f} s", fault.name, fault.start_s);
+  for (const RoleSpan& role : timeline.roles) {
+    const bool held = role.start_s <= fault.start_s && fault.start_s < role.end_s;
+    if (held && is_leading_role(role.role) && fault.name == kind + " " + role.holder) {
+      text += fmt::format(" (the {})", role.role.substr(role.role.rfind('.') + 1));
+    }
+  }
+  return fmt::format("{} at {:.1f} s", text, fault.start_s);
+}
+
+std::string faults_clause(const Timeline& timeline) {
+  if (timeline.faults.empty()) return "injected no fault";
+  std::vector<std::string> clauses;
+  if (timeline.faults.size() <= kMostNamed) {
+    for (const FaultSpan& fault : timeline.faults) clauses.push_back(fault_clause(fault, timeline));
+    return spoken_list(clauses);
+  }
+  std::set<std::string> kinds;
+  for (const FaultSpan& fault : timeline.faults) kinds.insert(fault.name.substr(0, fault.name.find(' ')));
+  return fmt::format("ran {} faults and actions ({})", timeline.faults.size(), fmt::join(kinds, ", "));
+}
+
+std::string failover_sentences(const Timeline& timeline) {
+  std::map<std::string, std::vector<const RoleSpan*>> holders;
+  for (const RoleSpan& span : timeline.roles) {
+    if (span.holder.empty() || !is_leading_role(span.role)) continue;
+    auto& spans = holders[span.role];
+    if (spans.empty() || spans.back()->holder != span.holder) spans.push_back(&span);
+  }
+  std::string text;
+  for (const auto& [role, spans] : holders) {
+    if (spans.size() > 2) add_sentence(text, fmt::format("{} changed {} times.", role, spans.size() - 1));
+    if (spans.size() == 2) {
+      add_sentence(text, fmt::format("{} moved to {} at {:.1f} s.", role, spans[1]->holder, spans[1]->start_s));
+    }
+  }
+  return text;
+}
+
+std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& longest, bool with_parts) {
+  std::string text = workload.name + " was down ";
+  if (workload.outages.size() > 1) {
+    double total_s = 0;
+    for (const OutageSpan& outage : workload.outages) total_s += outage.length_s();
+    text += fmt::format("{} times, {} in total, the longest ", workload.outages.size(), seconds_text(total_s));
+  }
+  text += fmt::format("for {}{}", longest.recovered ? "" : "at least ", seconds_text(longest.length_s()));
+  if (!longest.only.empty()) text += fmt::format(" ({} requests)", longest.only);
+  if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty()) text += ": " + parts;
+  return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
+}
+
+// Every such check of the workload passed, and there is one.
+bool is_verified(const Verdict& verdict, const std::string& workload, std::string_view kind) {
+  bool verified = false;
+  for (const CheckResult& check : verdict.results) {
+    if (subject_of_check(check) != workload) continue;
+    if (!is_check_of_kind(check, kind) && !is_check_of_kind(check, "linearizable")) continue;
+    // "before …; after …": a restore took back writes between the two.
+    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || check.summary.starts_with("before ")) {
+      return false;
+    }
+    verified = true;
+  }
+  return verified;
+}
+
+}  // namespace
+
+void add_sentence(std::string& text, const std::string& sentence) {
+  if (!text.empty() && !sentence.empty()) text += ' ';
+  text += sentence;
+}
+
+std::string test_sentences(const Timeline& timeline) {
+  std::uint64_t requests = 0;
+  std::vector<std::string> names;
+  for (const WorkloadTimeline& workload : timeline.workloads) {
+    requests += workload.operations();
+    names.push_back(workload.name);
+  }
+  std::string text = "chamber sent no load.";
+  if (requests > 0) {
+    text = fmt::format("chamber sent {} to {} in {}.", plural(requests, "request"),
+                       names.size() > kMostNamed ? plural(names.size(), "workload") : spoken_list(names),
+                       seconds_text(timeline.until_s - timeline.from_s));
+  }
+  add_sentence(text, as_sentence("It " + faults_clause(timeline)));
+  add_sentence(text, failover_sentences(timeline));
+  return text;
+}
+
+std::string downtime_sentences(const Report& report) {
+  const WorkloadTimeline* const leading = leading_workload(report);
+  std::string text;
+  std::string others;
+  std::vector<std::string> up;
+  for (const WorkloadTimeline& workload : report.timeline.workloads) {
+    if (const OutageSpan* const longest = longest_outage(workload)) {
+      add_sentence(&workload == leading ? text : others, outage_sentence(workload, *longest, &workload == leading));
+    } else if (workload.ok > 0) {
+      up.push_back(workload.name);
+    }
+  }
+  add_sentence(text, others);
+  if (!up.empty()) add_sentence(text, spoken_list(up) + " had no outage.");
+  return text;
+}
+
+std::string error_sentences(const Report& report) {
+  if (report.errors.empty()) return "";
+  std::uint64_t failed = 0;
+  for (const ErrorExample& example : report.errors) failed += example.count;
+  const ErrorExample& commonest = report.errors.front();
+  std::string text = fmt::format("{} failed or got no answer. The commonest error was \"{}\" ({})",
+                                 plural(failed, "request"), commonest.error, count_text(commonest.count));
+  if (commonest.exchange.size() > 1) text += ": " + utf8::shortened(commonest.exchange[1], 110);
+  return as_sentence(text.substr(0, text.find_last_not_of(' ') + 1));
+}
+
+std::string intact_data_sentences(const Verdict& verdict) {
+  std::map<std::string, std::vector<const CheckResult*>> by_workload;
+  for (const CheckResult& check : verdict.results) {
+    if (is_check_of_data(check)) by_workload[subject_of_check(check)].push_back(&check);
+  }
+  std::map<std::string, std::vector<std::string>> by_claim;
+  for (const auto& [workload, checks] : by_workload) {
+    const auto loss =
+        std::ranges::find_if(checks, [](const CheckResult* one) { return is_check_of_kind(*one, "lost_since"); });
+    const bool all_passed = std::ranges::all_of(
+        checks, [](const CheckResult* one) { return one->judgement == Judgement::kPass && one->not_enforced.empty(); });
+    if (loss != checks.end() && (*loss)->judgement == Judgement::kPass && (*loss)->budget) {
+      by_claim[fmt::format("The data loss (RPO) was {}", budget_text(*(*loss)->budget).observed)].push_back(workload);
+    } else if (loss == checks.end() && is_verified(verdict, workload, "no_lost_acks")) {
+      const bool fresh = is_verified(verdict, workload, "no_stale_reads");
+      by_claim[fresh ? "No data was lost and no read was stale" : "No data was lost"].push_back(workload);
+    } else if (all_passed) {
+      by_claim["Every check of data passed"].push_back(workload);
+    }
+  }
+  std::string text;
+  for (const auto& [claim, workloads] : by_claim)
+    add_sentence(text, fmt::format("{} in {}.", claim, spoken_list(workloads)));
+  return text;
+}
+
+const WorkloadTimeline* leading_workload(const Report& report) {
+  if (report.timeline.workloads.empty()) return nullptr;
+  const std::vector<Symptom> symptoms = symptoms_of(report.verdict);
+  const std::string named = symptoms.empty() ? "" : subject_of_check(*symptoms.front().check);
+  return &*std::ranges::max_element(report.timeline.workloads, {}, [&](const WorkloadTimeline& workload) {
+    const OutageSpan* const longest = longest_outage(workload);
+    return std::tuple(workload.name == named, longest == nullptr ? 0 : longest->length_s(),
+                      workload.fail + workload.unknown);
+  });
+}
+
+}  // namespace chamber

@@ -1,0 +1,23 @@
+// Sentences on what a run did and what its clients saw. Each is empty when there is nothing to say.
+#pragma once
+
+#include <string>
+
+#include "reports/run/report.h"
+
+namespace chamber {
+
+// The load, the faults and the failovers.
+[[nodiscard]] std::string test_sentences(const Timeline& timeline);
+[[nodiscard]] std::string downtime_sentences(const Report& report);
+[[nodiscard]] std::string error_sentences(const Report& report);
+// Only what enforced checks have verified: "No data was lost in vault.register."
+[[nodiscard]] std::string intact_data_sentences(const Verdict& verdict);
+
+// The workload of the gravest failed check, or else the one that suffered most. Null without a workload.
+[[nodiscard]] const WorkloadTimeline* leading_workload(const Report& report);
+
+// Joins with a space.
+void add_sentence(std::string& text, const std::string& sentence);
+
+}  // namespace chamber

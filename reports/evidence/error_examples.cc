@@ -1,0 +1,45 @@
+#include "reports/evidence/error_examples.h"
+
+#include <algorithm>
+#include <map>
+#include <sstream>
+
+#include "harness/check/windows.h"
+#include "harness/load/first_failures.h"
+
+namespace chamber {
+namespace {
+
+ErrorExample example_of(const History& history, const std::vector<const Operation*>& failed) {
+  ErrorExample example;
+  example.workload = history.name(failed.front()->workload);
+  example.error = history.name(failed.front()->error);
+  example.count = failed.size();
+  example.operation = history.describe(*failed.front());
+  const auto note =
+      std::ranges::find(history.events, load::first_failure_subject(example.workload, example.error), &Event::subject);
+  if (example.error.empty()) example.error = "no error class";
+  if (note == history.events.end()) return example;
+  // The note is about the first operation to end, which need not be the first to start.
+  const auto noted = std::ranges::find(failed, note->at, &Operation::start);
+  if (noted != failed.end()) example.operation = history.describe(**noted);
+  std::istringstream lines(note->detail);
+  for (std::string line; std::getline(lines, line);) example.exchange.push_back(line);
+  return example;
+}
+
+}  // namespace
+
+std::vector<ErrorExample> error_examples(const History& history) {
+  std::map<std::pair<std::uint16_t, std::uint16_t>, std::vector<const Operation*>> classes;
+  for (const Operation& operation : history.operations) {
+    if (operation.final || served(history, operation)) continue;
+    classes[{operation.workload, operation.error}].push_back(&operation);
+  }
+  std::vector<ErrorExample> examples;
+  for (const auto& [key, failed] : classes) examples.push_back(example_of(history, failed));
+  std::ranges::stable_sort(examples, std::greater(), &ErrorExample::count);
+  return examples;
+}
+
+}  // namespace chamber

@@ -1,0 +1,56 @@
+#include "reports/evidence/outage_spans.h"
+
+#include <algorithm>
+
+#include "harness/check/service/kinds.h"
+#include "harness/check/service/outage.h"
+#include "harness/document/quantity.h"
+
+namespace chamber {
+namespace {
+
+OutageOptions outage_options_of(const Report& report, const std::string& workload) {
+  OutageOptions options{.workload = workload};
+  if (const std::optional<double> limit = outage_limit_s(report.verdict, workload)) {
+    options.at_most = std::chrono::round<Duration>(std::chrono::duration<double>(std::clamp(*limit, 0.0, 1e9)));
+  }
+  for (const auto& [path, value] : report.plan.by_path) {
+    if (!path.starts_with("checks[") || !path.ends_with("].outage") || value != workload) continue;
+    const auto sustained = document::parse_duration(report.plan.at(path.substr(0, path.find('.')) + ".sustained_for"));
+    if (sustained) options.sustained_for = *sustained;
+  }
+  return options;
+}
+
+}  // namespace
+
+void add_outage_spans(const History& history, const std::filesystem::path& folder, Report& report) {
+  const std::optional<History> stuck = with_stuck_conflicts_failed(history);
+  const History& judged = stuck ? *stuck : history;
+  std::optional<OutageSplitter> splitter;  // reads the logs
+  for (WorkloadTimeline& workload : report.timeline.workloads) {
+    for (const Outage& outage :
+         find_downtime(judged, outage_options_of(report, workload.name), operations_of(judged, workload.name))) {
+      if (!splitter) splitter.emplace(folder, judged);
+      OutageSpan& span = workload.outages.emplace_back();
+      span.start_s = seconds(outage.from - history.origin);
+      span.end_s = seconds(outage.to - history.origin);
+      span.recovered = outage.end == Outage::End::kRecovered;
+      span.only = outage.kind.value_or("");
+      span.parts = splitter->split(workload.name, span.start_s, span.end_s);
+    }
+  }
+}
+
+const OutageSpan* longest_outage(const WorkloadTimeline& workload) {
+  return workload.outages.empty() ? nullptr : &*std::ranges::max_element(workload.outages, {}, &OutageSpan::length_s);
+}
+
+std::optional<double> outage_limit_s(const Verdict& verdict, const std::string& workload) {
+  for (const CheckResult& check : verdict.results) {
+    if (check.budget && check.budget->name == "outage " + workload) return check.budget->limit;
+  }
+  return std::nullopt;
+}
+
+}  // namespace chamber

@@ -1,0 +1,33 @@
+#include "reports/run/plan_values.h"
+
+#include "harness/base/log.h"
+#include "harness/document/parse.h"
+#include "scenarios/language/plan.h"
+
+namespace chamber {
+namespace {
+
+Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
+  const std::string text = CHAMBER_TRY(document::read_text(file));
+  const language::Plan plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
+  PlanValues values;
+  for (const language::Setting& setting : language::settings_of(plan)) values.by_path[setting.path] = setting.value;
+  return values;
+}
+
+}  // namespace
+
+std::string PlanValues::at(const std::string& path) const {
+  const auto found = by_path.find(path);
+  return found == by_path.end() ? "" : found->second;
+}
+
+PlanValues load_plan_values(const std::filesystem::path& file) {
+  if (std::error_code problem; !std::filesystem::exists(file, problem)) return {};
+  Result<PlanValues> values = read_plan_values(file);
+  if (values) return *std::move(values);
+  log::warn("the report cannot use the plan: {}", values.error().message());
+  return {};
+}
+
+}  // namespace chamber

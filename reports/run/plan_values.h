@@ -1,0 +1,20 @@
+// The values of a run's plan, by the paths that --set takes.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <string>
+
+namespace chamber {
+
+struct PlanValues {
+  std::map<std::string, std::string> by_path;  // "load[0].rate": "100/s"
+
+  // Empty when the plan has no such value.
+  [[nodiscard]] std::string at(const std::string& path) const;
+};
+
+// Empty without the file. A report does not depend on it, so a damaged one is only a warning.
+[[nodiscard]] PlanValues load_plan_values(const std::filesystem::path& file);
+
+}  // namespace chamber
