@@ -90,7 +90,10 @@ Result<int> judge_run(const JudgeCommandOptions& options) {
       again.results.push_back(std::move(result));
   }
   report.verdict = Verdict::of(std::move(again.results));
-  if (!options.html.empty()) CHAMBER_CHECK(write_verdict_html(report.verdict, options.path.string(), options.html));
+  if (!options.html.empty()) {
+    report.logs = logs_of_failure(options.path, report);
+    CHAMBER_CHECK(write_html(report, options.html));
+  }
   if (options.common.json) {
     std::puts(to_json(report.verdict).dump(2).c_str());
   } else {

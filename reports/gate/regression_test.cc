@@ -69,9 +69,9 @@ double noisy(Random& random, double median) {
 
 // The share of 2,000 comparisons that are called worse.
 double called_worse(Random& random, std::size_t runs, double factor) {
-  constexpr int kRounds = 2000;
+  constexpr int kComparisons = 2000;
   int worse = 0;
-  for (int round = 0; round < kRounds; ++round) {
+  for (int round = 0; round < kComparisons; ++round) {
     std::vector<Measured> before;
     std::vector<Measured> after;
     for (std::size_t i = 0; i < runs; ++i) {
@@ -80,7 +80,7 @@ double called_worse(Random& random, std::size_t runs, double factor) {
     }
     worse += differences(before, after).at(0).change == Change::kWorse ? 1 : 0;
   }
-  return static_cast<double>(worse) / kRounds;
+  return static_cast<double>(worse) / kComparisons;
 }
 
 TEST(Regression, IsFoundAndNotInvented) {
