@@ -63,6 +63,7 @@ const Wording* wording_of(const CheckResult& check) {
        "The evidence names the secret and the place. Do not publish this run's directory."},
       {kLeftAsFound, K::kSafety, "The platform was not left as it was found", "",
        "Repair the node that the first line names."},
+      {kFaultsInjected, K::kOther, "A fault could not be injected: {1}", "", "Remove that cause and run again."},
       {"refused", K::kSafety, "{0} was served while it had to be refused: {1}"},
       {"upheld", K::kSafety, "{0} found a violation: {1}"},
       {"outage", K::kDowntime, "{0} was down for too long: {1}"},
