@@ -2,6 +2,8 @@
 
 #include <gmock/gmock.h>
 
+#include <functional>
+
 #include "fixtures/attach/recovery/volumes.h"
 #include "fixtures/attach/test_cluster.h"
 #include "harness/base/random.h"
@@ -162,8 +164,51 @@ TEST_F(Admission, EveryDataDirectoryMustBeKnown) {
   expect_row("objectstore", kRestarting, "directory /data2 of");
 }
 
+TEST_F(Admission, TheSettingsOfOtherProgramsNameNoDataDirectory) {
+  server("postgres").erase("env");
+  server("postgres")["args"] = json::array({"pg_basebackup -X stream -D /data/pg"});
+  pod("postgres")["spec"]["volumes"][1] = R"({"name": "logs", "configMap": {"name": "logs"}})"_json;
+  pod("postgres")["spec"]["containers"][1] = R"({"name": "vector", "volumeMounts": [{"name": "logs"}]})"_json;
+  object("/api/v1", "configmaps", "logs")["data"]["vector.yaml"] = "data_dir: /vector";
+  expect_row("postgres", kNone);
+}
+
+TEST_F(Admission, TheNextPodOfADeploymentHasAnotherName) {
+  pod("vault")["metadata"]["ownerReferences"][0]["kind"] = "ReplicaSet";
+  server("vault")["env"] = R"([{"name": "OWN", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}])"_json;
+  server("vault")["volumeMounts"][0]["subPathExpr"] = "$(OWN)";
+  const kubernetes::Inventory inventory;
+  const auto hazards = attach::volume_hazards({inventory, pod("vault"), server("vault")}, {.paths = {"/vault/data"}});
+  ASSERT_EQ(hazards.size(), 1U);
+  EXPECT_THAT(hazards.front().fact, HasSubstr("subPathExpr"));
+}
+
+TEST_F(Admission, OnlyTheEffectiveConfigurationOfPatroniShowsARewind) {
+  const auto configure_locally = [this](const char* text) {
+    for (int i = 0; i < 3; ++i) server("postgres", i)["env"][1] = {{"name", "PATRONI_CONFIGURATION"}, {"value", text}};
+  };
+  configure_locally("postgresql: {use_pg_rewind: off}");
+  expect_row("postgres", kEvery, "risk `no-rejoin`");
+  configure_patroni("{}");
+  configure_locally("bootstrap: {dcs: {postgresql: {use_pg_rewind: true}}}");
+  expect_row("postgres", kEvery, "risk `no-rejoin`");
+  configure_patroni(R"({"postgresql": {"use_pg_rewind": false}})");
+  configure_locally("postgresql: {use_pg_rewind: true}");
+  expect_row("postgres", kNone);
+}
+
+TEST_F(Admission, APublishedAddressDoesNotShowThatTheSealIsReady) {
+  for (const std::string ready : {"True", "False"}) {
+    cluster_.configure("seal \"transit\" { address = \"http://kms:8200\" }\nstorage \"consul\" {}\n");
+    object("/api/v1", "endpoints", "kms")["subsets"] =
+        R"([{"addresses": [{"targetRef": {"namespace": "vault", "name": "kms-0"}}]}])"_json;
+    pod("kms", 0)["status"]["conditions"][0] = {{"type", "Ready"}, {"status", ready}};
+    expect_row("vault", ready == "True" ? kNone : kRestarting, "has no ready pod");
+  }
+}
+
 TEST_F(Admission, TheVolumeOfAnImageHidesAMountAboveIt) {
-  for (const std::string image : {"postgres:17", "postgres:18.1"}) {
+  for (const std::string image : {"postgres:17", "postgres:18.1", "pgvector/pgvector:0.8.1-pg18"}) {
     for (const char* const name : {"1", "2"})
       cluster_.objects.erase(std::string("/api/v1/namespaces/vault/pods/postgres-") + name);
     object("/apis/apps/v1", "statefulsets", "postgres")["spec"]["replicas"] = 1;
@@ -300,11 +345,12 @@ class SealableVault final : public Component, public Connected {
     if (node == sealed) return fail(ErrorKind::kUnavailable, "it is sealed");
     return "it works";
   }
-  Result<void> check_node(const std::string&, Deadline) override { return {}; }
+  Result<void> check_node(const std::string&, Deadline) override { return check_peer(); }
   Result<void> check_recovery(Deadline) override { return recovery; }
 
   std::string sealed;
   Result<void> recovery;
+  std::function<Result<void>()> check_peer = [] { return Result<void>(); };
 
  private:
   Result<void> remove_listed(const std::string&, std::size_t&) override { return {}; }
@@ -348,6 +394,28 @@ TEST_F(AdmittedRun, StopsWhenTheEvidenceIsGoneBeforeAFault) {
   use_key_shares();
   EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
   EXPECT_THAT(guard_->why_stopped(), HasSubstr("risk `sealed`"));
+}
+
+TEST_F(AdmittedRun, StopsWhenTheSealInAnotherNamespaceIsGone) {
+  attached_.cluster.file.namespaces.emplace_back("keys");
+  cluster_.configure("seal \"transit\" { address = \"http://kms.keys:8200\" }\nstorage \"consul\" {}\n");
+  cluster_.objects["/api/v1/namespaces/keys/endpoints/kms"] =
+      R"({"metadata": {"name": "kms", "namespace": "keys"}})"_json;
+  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
+  EXPECT_THAT(guard_->why_stopped(), HasSubstr("has no ready pod"));
+}
+
+TEST_F(AdmittedRun, AFaultDoesNotOvertakeOneThatWaitsForABrokenStandby) {
+  bool has_overtaken = true;
+  vault().check_peer = [&]() -> Result<void> {
+    has_overtaken = guard_->admit(fault_, {"vault-0"}, now()).ok();
+    return fail(ErrorKind::kUnavailable, "it is broken");
+  };
+  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
+  EXPECT_FALSE(has_overtaken);
+  vault().check_peer = [] { return Result<void>(); };
+  EXPECT_TRUE(guard_->admit(fault_, {"vault-0"}, now()));
+  EXPECT_TRUE(guard_->admit(fault_, {"vault-0"}, now()));
 }
 
 TEST_F(AdmittedRun, SilentServersDelayAFaultAndOnlyTheirAnswerStopsTheRun) {

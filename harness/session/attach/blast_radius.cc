@@ -96,6 +96,9 @@ Result<bool> BlastRadius::reserve(const std::string& component, const std::strin
   Affected& affected = affected_[component];
   if (affected.faults > 0 && affected.node != node)
     return fail(ErrorKind::kUnavailable, "{} is not back yet", affected.node);
+  // Only the first fault checks the other nodes, so a later one must not overtake it.
+  if (affected.faults > 0 && !affected.is_admitted)
+    return fail(ErrorKind::kUnavailable, "an earlier fault on {} has not started yet", node);
   affected.node = node;
   ++seen_[node].changes;
   substrate_.set_target(node, true);
@@ -113,14 +116,8 @@ Result<void> BlastRadius::check_peers(const std::string& component, const std::s
   return {};
 }
 
-Result<attach::RecoveryEvidence> BlastRadius::fresh_evidence(const std::string& component) const {
-  std::set<std::string> names{attached_.find(component)->pods.front().name_space};
-  for (const attach::ServerEvidence& server : attached_.survey.evidence.servers) {
-    if (server.findings.stores_in == component) names.insert(server.name_space());
-  }
-  attach::AttachFile file = attached_.cluster.file;
-  file.namespaces.assign(names.begin(), names.end());
-  return attach::find_evidence(attached_.cluster.api, file, definitions());
+Result<attach::RecoveryEvidence> BlastRadius::fresh_evidence() const {
+  return attach::find_evidence(attached_.cluster.api, attached_.cluster.file, definitions());
 }
 
 Result<void> BlastRadius::check_evidence(const language::FaultEntry& fault,
@@ -144,7 +141,7 @@ Result<void> BlastRadius::ask_servers(const language::FaultEntry& fault) {
 
 Result<void> BlastRadius::check_admission(const language::FaultEntry& fault, const std::string& node, bool is_first) {
   const std::string component = component_hit_by(fault);
-  const attach::RecoveryEvidence evidence = CHAMBER_TRY(fresh_evidence(component));
+  const attach::RecoveryEvidence evidence = CHAMBER_TRY(fresh_evidence());
   CHAMBER_CHECK(check_evidence(fault, evidence));
   // The first fault may have started an election, during which no peer is healthy.
   if (!is_first) return {};
@@ -159,8 +156,11 @@ Result<void> BlastRadius::check_protections(const language::Plan& plan) {
   const auto definite = [](const Result<void>& answer) {
     return answer || answer.error().kind() == ErrorKind::kInput ? answer : Result<void>();
   };
-  const bool is_due = now() - evidence_read_ >= kBetweenEvidence;
-  if (is_due) evidence_read_ = now();
+  std::optional<attach::RecoveryEvidence> evidence;
+  if (!plan.faults.empty() && now() - evidence_read_ >= kBetweenEvidence) {
+    evidence_read_ = now();
+    evidence = CHAMBER_TRY(fresh_evidence());
+  }
   std::map<std::string, const language::FaultEntry*> worst;  // by component
   for (const language::FaultEntry& fault : plan.faults) {
     const language::FaultEntry*& known = worst[component_hit_by(fault)];
@@ -168,7 +168,7 @@ Result<void> BlastRadius::check_protections(const language::Plan& plan) {
   }
   for (const auto& [component, fault] : worst) {
     CHAMBER_CHECK(definite(ask_servers(*fault)));
-    if (is_due) CHAMBER_CHECK(definite(check_evidence(*fault, CHAMBER_TRY(fresh_evidence(component)))));
+    if (evidence) CHAMBER_CHECK(definite(check_evidence(*fault, *evidence)));
   }
   return {};
 }
@@ -190,6 +190,7 @@ Result<void> BlastRadius::admit(const language::FaultEntry& fault, const std::ve
   Result<void> armed = arm(fault, node, wait, is_first);
   if (armed) {
     const std::lock_guard lock(mutex_);
+    affected_.at(component_hit_by(fault)).is_admitted = true;
     last_fault_[node] = fault.name();
     return {};
   }
@@ -220,6 +221,7 @@ void BlastRadius::release(const language::FaultEntry& fault) {
   const std::lock_guard lock(mutex_);
   Affected& affected = affected_.at(component_hit_by(fault));
   if (--affected.faults > 0) return;
+  affected.is_admitted = false;
   substrate_.set_target(affected.node, false);
   seen_[affected.node] = {.changes = seen_[affected.node].changes + 1};
 }

@@ -46,6 +46,7 @@ class BlastRadius final : public SafetyGuard {
   struct Affected {
     std::string node;
     int faults = 0;
+    bool is_admitted = false;  // the first of them
   };
   struct Seen {
     std::uint64_t changes = 0;  // how often a fault on it began or ended
@@ -56,8 +57,8 @@ class BlastRadius final : public SafetyGuard {
   Result<std::string> only_target(const language::FaultEntry& fault, std::vector<std::string> nodes);
   // Whether it is the first fault on the node.
   Result<bool> reserve(const std::string& component, const std::string& node);
-  // Of the component's namespace, and of those whose servers may store their data in it.
-  Result<attach::RecoveryEvidence> fresh_evidence(const std::string& component) const;
+  // Of all listed namespaces, because a seal, an operator or a dependent server may be in any of them.
+  Result<attach::RecoveryEvidence> fresh_evidence() const;
   // Both give kInput for a missing protection, and another error when there is no answer now.
   Result<void> check_evidence(const language::FaultEntry& fault, const attach::RecoveryEvidence& evidence) const;
   Result<void> ask_servers(const language::FaultEntry& fault);
