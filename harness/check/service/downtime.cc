@@ -18,7 +18,7 @@ struct TimedRequest {
   Instant next_answer;  // the first to this or a later request of its stream
   bool failed = false;
   bool slow = false;
-  [[nodiscard]] bool is_bad() const { return failed || slow; }
+  bool among_failures = false;  // in a group that the failures form by themselves
 };
 using RequestStream = std::vector<TimedRequest>;
 
@@ -31,15 +31,20 @@ class RequestTimer {
     all.insert(all.end(), probes.begin(), probes.end());
     std::erase_if(all, [](const Operation* one) { return one->outcome != Outcome::kOk; });
     learn(all, {Instant::min(), kNever, ""}, Instant::min(), kNever);
+    Instant first_fault = kNever;
     for (const Window& fault : fault_windows(history)) {
+      first_fault = std::min(first_fault, fault.from);
       const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
       if (proof != nullptr && is_of_kind(fault, "delay")) learn(all, fault, proof->at, removal_of(history, fault));
     }
     for (const Operation* one : all) {
-      if (!rule.slower_than && one->end - one->start <= usual(*one) + rule.patience)
+      if (rule.slower_than) break;
+      if (one->end < first_fault) jitter_[kind_of(*one)].push_back(one->end - one->start - usual(*one));
+      if (one->end - one->start <= usual(*one) + rule.patience)
         prompt_answers_[one->function == Function::kConnect ? Kind() : kind_of(*one)].push_back(one->end);
     }
     for (auto& [kind, answers] : prompt_answers_) std::ranges::sort(answers);
+    for (auto& [kind, times] : jitter_) std::ranges::nth_element(times, times.begin() + std::ssize(times) / 2);
   }
 
   [[nodiscard]] RequestStream stream_of(const std::vector<const Operation*>& operations) const {
@@ -53,7 +58,8 @@ class RequestTimer {
         const Instant asked = queued ? std::min(one->start, next_prompt_answer(*one)) : one->start;
         request.next_answer = request.end = std::max(request.at, asked + (request.end - one->start) - usual(*one));
         request.failed = rule_.slower_than && latency(*one) > *rule_.slower_than;
-        request.slow = !rule_.slower_than && request.end - request.at > patience(*one);
+        const Duration wait = request.end - request.at;
+        request.slow = !rule_.slower_than && wait > rule_.patience && wait > patience(*one);
       }
       stream.push_back(request);
     }
@@ -79,9 +85,12 @@ class RequestTimer {
 
   [[nodiscard]] Duration usual(const Operation& one) const { return fastest_during(one, kind_of(one), 0); }
 
-  // Over a delayed link, a request that must open a connection takes many round trips more.
+  // Over a delayed link, a request that must open a connection takes many round trips more. The bound on jitter
+  // keeps an early stall from excusing itself.
   [[nodiscard]] Duration patience(const Operation& one) const {
-    return rule_.patience + fastest_during(one, {Function::kConnect, 0}, 1);
+    const auto times = jitter_.find(kind_of(one));
+    const Duration median = times == jitter_.end() ? Duration() : times->second[times->second.size() / 2];
+    return rule_.patience + std::min(2 * median, 4 * usual(one)) + fastest_during(one, {Function::kConnect, 0}, 1);
   }
 
   [[nodiscard]] Duration fastest_during(const Operation& one, Kind kind, std::size_t first_window) const {
@@ -103,20 +112,22 @@ class RequestTimer {
   const DowntimeRule& rule_;
   std::vector<std::pair<Window, std::map<Kind, Duration>>> fastest_;  // in the run, and during each proven `delay`
   std::map<Kind, std::vector<Instant>> prompt_answers_;
+  std::map<Kind, std::vector<Duration>> jitter_;  // latencies above the fastest, before the first fault
 };
 
 // The bad requests in groups of any size. One that does not count is a group of its own.
-std::vector<std::vector<std::size_t>> bad_groups(const RequestStream& stream, Duration window, double share) {
+auto bad_groups(const RequestStream& stream, Duration window, double share, bool with_slow) {
+  const auto is_bad = [&](std::size_t i) { return stream[i].failed || (with_slow && stream[i].slow); };
   std::vector<bool> counts(stream.size());
   for (std::size_t last = 0, first = 0, marked = 0, good = 0; last < stream.size(); ++last) {
-    good += stream[last].is_bad() ? 0 : 1;
-    while (first < last && stream[last].at - stream[first].at >= window) good -= stream[first++].is_bad() ? 0 : 1;
+    good += is_bad(last) ? 0 : 1;
+    while (first < last && stream[last].at - stream[first].at >= window) good -= is_bad(first++) ? 0 : 1;
     if (static_cast<double>(good) >= share * static_cast<double>(last - first + 1)) continue;
     for (marked = std::max(marked, first); marked <= last; ++marked) counts[marked] = true;
   }
   std::vector<std::vector<std::size_t>> groups(1);
   for (std::size_t i = 0, open = 0; i < stream.size(); ++i) {
-    if (!stream[i].is_bad()) continue;
+    if (!is_bad(i)) continue;
     const std::size_t next = groups[open].empty() ? i : groups[open].back() + 1;
     if (counts[i] && (next == i || stream[i - 1].at - stream[next].at < window)) {
       groups[open].push_back(i);
@@ -133,16 +144,19 @@ struct DowntimeFinder {
   RequestStream load;
   std::vector<Outage> found = {};
 
-  void add(const RequestStream& stream, const std::optional<std::string>& kind) {
+  void add(RequestStream stream, const std::optional<std::string>& kind) {
     constexpr std::size_t kLeastGroup = 3;
     // With one node down some probes fail, so only an unbroken run of them counts.
     const bool are_probes = kind == to_string(Function::kConnect);
-    for (const auto& group : bad_groups(stream, are_probes ? Duration::zero() : rule.window, rule.share)) {
+    const Duration window = are_probes ? Duration::zero() : rule.window;
+    for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/false)) {
+      if (group.size() >= kLeastGroup) add_failures(stream, group, kind);
+    }
+    for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/true)) {
       if (group.size() >= kLeastGroup) {
-        add_failures(stream, group, kind);
         add_stalls(stream, group, kind);
       } else if (!are_probes) {
-        for (const std::size_t i : group) add_stray(stream[i]);
+        for (const std::size_t i : group) add_stray(stream[i], stream[group.back()], kind);
       }
     }
   }
@@ -163,25 +177,39 @@ struct DowntimeFinder {
     return last_bad > load.back().at - rule.window ? Outage::End::kUnconfirmed : Outage::End::kRecovered;
   }
 
-  void add_stray(const TimedRequest& request) {
-    Outage stray{request.at, next_answer(request.at), Outage::End::kRecovered, 1, request.failed ? 0U : 1U, {}, true};
+  // If the other of a pair had to wait at the same time, answers to other kinds are no relief.
+  void add_stray(const TimedRequest& request, const TimedRequest& other, const std::optional<std::string>& kind) {
+    Outage stray{request.at, next_answer(request.at), Outage::End::kRecovered, 1, request.failed ? 0U : 1U};
+    if (request.at < other.at && std::max(other.at, stray.to) < relief(request) - rule.patience) {
+      stray.to = relief(request);
+      stray.kind = kind;
+    }
     if (stray.to > load.back().at + rule.patience) stray.end = Outage::End::kStillDown;
     if (stray.to == kNever) stray.to = request.end;
-    if (request.failed || stray.length() > rule.patience) found.push_back(stray);
+    stray.is_stray = rule.slower_than || stray.length() <= rule.patience;
+    if (request.failed || !stray.is_stray) found.push_back(stray);
   }
 
-  void add_failures(const RequestStream& stream, std::span<const std::size_t> group,
-                    const std::optional<std::string>& kind) {
-    Outage period{.from = kNever, .to = Instant::min(), .kind = kind};
-    for (std::size_t n = 0; n < group.size(); ++n) {
-      const TimedRequest& request = stream[group[n]];
-      if (!request.failed) continue;
-      ++period.failed;
-      period.from = std::min(period.from, request.at);
-      period.to = std::max({period.to, relief(request), stream[group[std::min(n + 1, group.size() - 1)]].at});
-      period.end = end_after(group[n] + 1 == stream.size() ? kNever : request.at);
+  void add_failures(RequestStream& stream, std::span<const std::size_t> group, const std::optional<std::string>& kind) {
+    Outage period{.from = stream[group.front()].at, .to = Instant::min(), .failed = group.size(), .kind = kind};
+    for (const std::size_t i : group) {
+      stream[i].among_failures = true;
+      period.to = std::max(period.to, relief(stream[i]));
     }
-    if (period.failed > 0) found.push_back(period);
+    const std::size_t next = group.back() + 1;
+    if (next < stream.size() && stream[next].slow) period.to = std::max(period.to, stream[next].at);
+    period.end = end_after(next == stream.size() ? kNever : stream[group.back()].at);
+    found.push_back(period);
+  }
+
+  // An answer to a later request ends a wait, unless the wait is long and some of the following requests share it.
+  [[nodiscard]] Instant end_of_wait(const RequestStream& stream, const TimedRequest& request) const {
+    if (request.failed || request.end - request.at <= 2 * rule.patience) return request.next_answer;
+    constexpr std::ptrdiff_t kFollowers = 20;  // one of them is 5 %
+    const auto later = std::ranges::lower_bound(stream, request.at + kSustainedFor, {}, &TimedRequest::at);
+    const auto waits_too = [&](const TimedRequest& other) { return other.end >= request.end - 2 * kSustainedFor; };
+    const bool is_shared = std::any_of(later, std::ranges::next(later, kFollowers, stream.end()), waits_too);
+    return is_shared ? request.end : request.next_answer;
   }
 
   // Another stall starts where the answers to slow requests pause for longer than the requests did.
@@ -189,21 +217,24 @@ struct DowntimeFinder {
                   const std::optional<std::string>& kind) {
     std::vector<Outage> stalls;
     Instant answered = Instant::min();
+    const TimedRequest& last = stream[group.back()];
     for (const std::size_t i : group) {
       const TimedRequest& request = stream[i];
-      if (request.failed) continue;
-      if (stalls.empty() || request.end - answered > request.at - stream[i - 1].at + rule.patience)
+      if (request.among_failures) continue;
+      const Instant end = std::min(end_of_wait(stream, request), request.failed ? relief(last) : kNever);
+      if (stalls.empty() || end - answered > request.at - stream[i - 1].at + rule.patience)
         stalls.push_back({.from = request.at, .to = request.at, .kind = kind});
-      answered = std::max(answered, request.end);
+      answered = std::max(answered, end);
       Outage& stall = stalls.back();
-      stall.to = std::max(stall.to, stall.from + (request.end - request.at));
-      if (request.at < stall.to) stall.held_up = ++stall.failed;
+      stall.to = std::min(std::max(stall.to, stall.from + (end - request.at)), last.next_answer);
+      stall.end = end_after(request.next_answer == kNever ? kNever : stall.to);
+      stall.failed += request.at < stall.to ? 1 : 0;
+      stall.held_up += request.at < stall.to && request.slow ? 1 : 0;
+      stall.is_stray = stall.length() <= rule.patience;
     }
-    const TimedRequest& last = stream[group.back()];
-    for (Outage& stall : stalls) {
-      stall.to = std::min(stall.to, last.next_answer);
-      stall.end = end_after(stall.to);
-      if (stall.length() > rule.patience) found.push_back(stall);
+    const bool has_failure = std::ranges::any_of(group, [&](std::size_t i) { return stream[i].failed; });
+    for (const Outage& stall : stalls) {
+      if (has_failure || !stall.is_stray) found.push_back(stall);
     }
   }
 };

@@ -59,6 +59,44 @@ TEST(Downtime, RequestsThatHangOnTheOldLeaderDoNotProlongIt) {
   EXPECT_NEAR(longest(Load(50).slow(5, 5.2, 15).refuse(5.2, 8)), 3, 0.03);
 }
 
+TEST(Downtime, StraysDoNotTurnABacklogIntoAnOutage) {
+  for (const std::uint32_t rate : {20U, 200U}) {
+    EXPECT_NEAR(longest(Load(rate).stall(5, 9, 0.7).refuse(0, 30, one_in(99))), 4, 0.5) << rate;
+    EXPECT_NEAR(longest(Load(rate).stall(5, 9, 0.7).slow(5, 5.1, 14)), 4, 0.2) << rate;
+    EXPECT_NEAR(longest(Load(rate).refuse(5, 8).slow(8, 25, 0.7).refuse(22, 22.001)), 3.7, 0.2) << rate;
+  }
+}
+
+TEST(Downtime, TwoRareWritesThatWaitTogetherAreAStall) {
+  EXPECT_NEAR(longest(Load(2).stall(5.4, 7.8, 0, Load::writes)), 2.3, 0.01);
+  EXPECT_NEAR(longest(Load(20, 100).stall(4.9, 14, 0, Load::writes)), 9, 0.1);
+  EXPECT_GT(longest(Load(20, 100).stall(4.9, 14, 0, Load::writes).time_out(6)), 5.9);
+  EXPECT_EQ(longest(Load(20, 100).slow(4.9, 14, 3, Load::writes)), 0) << "one after the other";
+}
+
+TEST(Downtime, RepeatedStallsJoinAtAnyRate) {
+  for (const std::uint32_t rate : {2U, 4U, 6U, 100U}) {
+    Load load(rate);
+    for (int second = 5; second < 15; ++second) load.stall(second, second + 0.7);
+    EXPECT_NEAR(longest(load), 9.7, 0.1) << rate;
+  }
+}
+
+TEST(Downtime, ASlowTailIsNoneButALongPartialStallIs) {
+  EXPECT_EQ(longest(Load(20).slow(0, 40, 0.8, one_in(5))), 0);
+  EXPECT_GT(longest(Load(20).stall(5, 13, 0, one_in(5))), 7);
+}
+
+TEST(Downtime, TheJitterOfASlowServerIsNone) {
+  const auto jitter = [](Operation& one) { one.end = one.start + Load::span(0.3 + 0.1 * (one.process * 5 % 13)); };
+  for (const std::uint32_t rate : {4U, 50U}) {
+    Load load = Load(rate).change(0, 40, Load::every, jitter);
+    EXPECT_EQ(longest(load), 0) << rate;
+    EXPECT_NEAR(longest(load.stall(10, 14)), 4, 1.2) << rate;
+  }
+  EXPECT_NEAR(longest(Load(20).stall(0, 4.5)), 4.5, 0.01) << "a stall before the first fault is not jitter";
+}
+
 TEST(Downtime, ASlowServerAndAProvenDelayAreNone) {
   EXPECT_EQ(longest(Load(20).slow(0, 40, 3)), 0);
   EXPECT_EQ(longest(Load(20, 2, "delay a").slow(5, 10, 0.9)), 0);
