@@ -66,7 +66,7 @@ TEST(ErrorExamples, QuoteTheFirstAnswerOfEachClassWithoutSecrets) {
   ASSERT_EQ(report.errors.size(), 1U);
   EXPECT_EQ(report.errors[0].count, 3U);
   EXPECT_THAT(report.errors[0].exchange,
-              testing::ElementsAre("POST /orders", "503 busy 1 ‹shop.key› password=‹redacted›"));
+              testing::ElementsAre("POST /orders", "HTTP 503 busy 1 ‹shop.key› password=‹redacted›"));
   EXPECT_THAT(render_html(report), testing::HasSubstr("<code>POST /orders</code>"));
 }
 

@@ -74,7 +74,8 @@ TEST(LogLine, RedactsWhatLooksLikeACredential) {
        {"renewing hvs.CAESIs3cr3t now", "got eyJhbGciOi.s3cr3t.c2ln", "postgresql://app:s3@cr3t@db:5432/app",
         "Authorization: Bearer s3cr3t", "host=db password=s3cr3t user=app", R"({"client_token":"a \" s3cr3t"})",
         R"({"msg":"{\"Secret_ID\": \"s3cr3t\"}"})", "ALTER ROLE app PASSWORD 'my s3cr3t'", "X-Vault-Token: s3cr3t",
-        R"(-----BEGIN EC PRIVATE KEY-----\ns3cr3t)", "password: \"cut s3cr3t"}) {
+        R"({"apiKey":"s3cr3t"})", "Cookie: a=1; sid=s3cr3t", "Authorization: Token s3cr3t",
+        R"({"authorization":"Token s3cr3t"})", R"(-----BEGIN EC PRIVATE KEY-----\ns3cr3t)", "password: \"cut s3cr3t"}) {
     EXPECT_THAT(redact_credentials(line), AllOf(Not(HasSubstr("cr3t")), HasSubstr("‹redacted›"))) << line;
   }
   EXPECT_EQ(redact_credentials("host=db password=x user=app"), "host=db password=‹redacted› user=app");

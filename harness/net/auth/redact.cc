@@ -45,12 +45,13 @@ std::optional<Hidden> value_after_key(std::string_view line, std::size_t at) {
 // The credential that starts at `at`, or that a key starting there introduces. `line` is in lower case.
 std::optional<Hidden> credential_at(std::string_view line, std::size_t at) {
   constexpr std::array<std::string_view, 4> kTokens = {"hvs.", "hvb.", "hvr.", "eyj"};
-  constexpr std::array<std::string_view, 2> kSchemes = {"bearer ", "basic "};
-  constexpr std::array<std::string_view, 12> kKeys = {"password",   "passwd",      "secret",    "secret_id",
-                                                      "secret_key", "secretkey",   "token",     "access_key",
-                                                      "api_key",    "private_key", "masterkey", "signature"};
+  constexpr std::array<std::string_view, 3> kSchemes = {"bearer ", "basic ", "authorization: token "};
+  constexpr auto kKeys = std::to_array<std::string_view>(
+      {"password",   "passwd",    "secret",     "secret_id", "secretid", "secret_key",     "secretkey",  "token",
+       "access_key", "accesskey", "api_key",    "apikey",    "api-key",  "private_key",    "privatekey", "masterkey",
+       "signature",  "session",   "session_id", "sessionid", "cookie",   "authorization\""});
   const std::string_view rest = line.substr(at);
-  if (rest.starts_with("private key-----")) return Hidden{at, line.size()};
+  if (rest.starts_with("private key-----") || rest.starts_with("cookie: ")) return Hidden{at, line.size()};
   if (rest.starts_with("://")) {
     const std::string_view authority = rest.substr(3, rest.find_first_of("/ \"", 3) - 3);
     const std::size_t colon = authority.find(':');

@@ -183,9 +183,11 @@ Exchange Client::call(const Request& request, Deadline deadline) {
     drop_idle();
   Exchange result = state_->call(request, deadline);
   if (result && result->status < 300) return result;
-  // Credentials travel in the query, the headers and the body, so these are left out.
+  // Credentials travel in the query, the headers and the body, so these are left out. So is the body of a
+  // redirect, which repeats its location.
   FailedCalls::add(fmt::format("{} {}", request.method, request.target.substr(0, request.target.find('?'))),
-                   result ? fmt::format("{} {}", result->status, result->body) : result.error().message());
+                   result ? fmt::format("HTTP {} {}", result->status, result->status < 400 ? "" : result->body)
+                          : result.error().message());
   return result;
 }
 
