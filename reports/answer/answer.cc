@@ -71,8 +71,8 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Also failed", further_failures(report.verdict));
   if (conclusion.judgement != Judgement::kFail) {
     add("Not enforced", tolerated_sentences(report.verdict));
-    add("Undecided", undecided_sentences(report.verdict, answer.headline));
   }
+  add("Undecided", undecided_sentences(report.verdict, answer.headline));
   add("Likely cause", diagnosis.cause);
   if (const std::size_t changed = report.record.changed_defaults.size(); changed > 0) {
     add("Servers",

@@ -8,6 +8,7 @@
 #include "harness/check/run_checks.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/no_lost_acks.h"
+#include "harness/check/safety/rollback.h"
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/service/outage.h"
 #include "reports/run/needs_person.h"
@@ -100,6 +101,7 @@ TEST(Answer, LostWritesComeBeforeTheStaleReadsThatFollowFromThem) {
   EXPECT_EQ(answer_of(report).headline, "1 acknowledged write of shop.orders was lost.");
   EXPECT_EQ(answer_of(report).command, "");
   report.plan.by_path["stack.postgres.replication"] = "asynchronous";
+  report.record.command += " --set stack.postgres.replication=asynchronous";
   EXPECT_EQ(answer_of(report).command, "chamber run shop --set stack.postgres.replication=synchronous");
 }
 
@@ -111,6 +113,8 @@ TEST(Answer, ClaimsNothingAboutDataThatWasNotVerified) {
   const Report tolerant = judged_report(history, run_checks(history, {&skipped, 1}).results);
   EXPECT_THAT(verdict_table(tolerant), AllOf(StartsWith("PASS: Every enforced check passed, but"),
                                              HasSubstr("3 acknowledged writes"), Not(HasSubstr("No data was lost"))));
+  const CheckResult restored = check_around_rollback(appends_with(0, 0), "kill", acks_checked);
+  EXPECT_THAT(answer_line(judged_report(history, {restored}), "Data"), StartsWith("Apart from the writes"));
   history.operations.pop_back();
   EXPECT_THAT(verdict_table(judged_report(history, {acks_checked(history)})),
               AllOf(StartsWith("INCONCLUSIVE"), Not(HasSubstr("No data was lost"))));
@@ -173,6 +177,17 @@ TEST(Answer, ASlowLoadHasBinsOfASecondAndTheChecksOutage) {
   ASSERT_EQ(workload.outages.size(), 1U);
   EXPECT_NEAR(workload.outages[0].start_s, 5.75, 1e-6);
   EXPECT_NEAR(workload.outages[0].length_s(), report.verdict.results[0].budget->observed, 1e-6);
+}
+
+TEST(Answer, ASingleFailureIsAnErrorAndNoOutage) {
+  History history = test_history();
+  for (Operation& operation : history.operations) {
+    operation.outcome = operation.process == 3000 ? Outcome::kFail : Outcome::kOk;
+    operation.end = operation.start + std::chrono::milliseconds(2);
+  }
+  const Report report = judged_report(history, test_verdict().results);
+  EXPECT_THAT(answer_line(report, "Downtime"), Not(HasSubstr("was down")));
+  EXPECT_THAT(answer_line(report, "Errors"), StartsWith("1 request failed"));
 }
 
 // Logins fail for 8.2 s. Cached reads fail only in two shorter periods, which cover most of those failures.

@@ -62,10 +62,26 @@ void blame_durability_setting(const Report& report, const std::string& workload,
     if (report.plan.at(unsafe.path) != unsafe.value) continue;
     diagnosis.cause =
         fmt::format("{} is {}, so PostgreSQL acknowledges a commit before it is safe.", unsafe.path, unsafe.value);
-    diagnosis.next = fmt::format("Set it to {} and run again.", unsafe.safe);
+    diagnosis.next = fmt::format("Set {} to {} and run again.", unsafe.path, unsafe.safe);
     diagnosis.command = command_with(report, fmt::format(" --set {}={}", unsafe.path, unsafe.safe));
+    const std::string replaced = fmt::format(" --set {}={}", unsafe.path, unsafe.value);
+    if (const std::size_t at = diagnosis.command.find(replaced); at != std::string::npos)
+      diagnosis.command.erase(at, replaced.size());
     return;
   }
+}
+
+std::string outage_remedy(const Report& report, const CheckResult& check) {
+  const WorkloadTimeline* const workload = leading_workload(report);
+  if (workload == nullptr || workload->outages.empty() || !check.budget) return "";
+  // A check of reads or writes alone need not have failed on the longest outage.
+  const OutageSpan& outage = *std::ranges::min_element(
+      workload->outages, {}, [&](const OutageSpan& one) { return std::abs(one.length_s() - check.budget->observed); });
+  const std::string advice = parts_advice(outage.parts);
+  if (!advice.empty()) return advice + " Change that, or raise the limit if this downtime is acceptable.";
+  return fmt::format(
+      "chamber found no setting that explains this outage. Read the errors and the server logs from {:.1f} s on.",
+      outage.start_s);
 }
 
 RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion) {
@@ -82,10 +98,7 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
   RunDiagnosis diagnosis{gravest.text, gravest.cause, gravest.next};
   if (gravest.kind == Symptom::Kind::kLost)
     blame_durability_setting(report, subject_of_check(*gravest.check), diagnosis);
-  if (const std::string advice = downtime_advice(report);
-      is_check_of_kind(*gravest.check, "outage") && !advice.empty()) {
-    diagnosis.next = advice + " Shorten that part, or raise the limit if this downtime is acceptable.";
-  }
+  if (is_check_of_kind(*gravest.check, "outage")) diagnosis.next = outage_remedy(report, *gravest.check);
   if (diagnosis.next.empty()) {
     diagnosis.next =
         fmt::format("Read the evidence of \"{}\", then the server logs of that time.", gravest.check->check);
@@ -145,7 +158,8 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
     return diagnose_overload(report, "The load had too few clients", "Raise the load's `clients`, or lower its rate.");
   }
   if (undecided_check(verdict, {"faults are proven"}) != nullptr) return diagnose_unproven_fault(report);
-  if (const CheckResult* const check = undecided_check(verdict, {"load ended", "too few to judge", "long enough"})) {
+  if (const CheckResult* const check = undecided_check(verdict, {"load ended", "too few to judge", "long enough"});
+      check != nullptr && !check->summary.starts_with("0 ")) {
     return {as_sentence(fmt::format("The run was too short to decide \"{}\": {}", check->check, check->summary)), "",
             "Run for longer. If the service does not work then either, treat that as a failure.",
             command_with(report, doubled_duration(report.plan))};
@@ -176,7 +190,8 @@ RunDiagnosis diagnose_pass(const Report& report) {
       fmt::format("Every check passed. The longest outage was {}{}.", seconds_text(longest->length_s()),
                   limit && longest->length_s() <= *limit ? ", within the limit of " + seconds_text(*limit) : "");
   const bool is_limited = std::ranges::any_of(report.verdict.results, [&](const CheckResult& check) {
-    return is_check_of_kind(check, "outage") && subject_of_check(check) == workload->name;
+    return check.check == "outage " + workload->name || (check.check.starts_with("outage " + workload->name + " ") &&
+                                                         check.budget && check.budget->limit >= longest->length_s());
   });
   if (!is_limited) diagnosis.next = "No `outage` check limits this downtime. Add one if it matters.";
   add_sentence(diagnosis.next, downtime_advice(report));

@@ -29,9 +29,14 @@ bool is_leading_role(const std::string& role) {
 }
 
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
-  static const std::map<std::string, std::string> kVerbs = {
-      {"kill", "killed"},       {"pause", "paused"},          {"stop", "stopped"},
-      {"restart", "restarted"}, {"partition", "partitioned"}, {"lose_power", "cut the power of"}};
+  static const std::map<std::string, std::string> kVerbs = {{"kill", "killed"},
+                                                            {"crash", "crashed"},
+                                                            {"delay", "delayed the traffic of"},
+                                                            {"pause", "paused"},
+                                                            {"stop", "stopped"},
+                                                            {"restart", "restarted"},
+                                                            {"partition", "partitioned"},
+                                                            {"lose_power", "cut the power of"}};
   const std::string kind = fault.name.substr(0, fault.name.find(' '));
   std::string text =
       kVerbs.contains(kind) ? kVerbs.at(kind) + fault.name.substr(kind.size()) : fmt::format("ran \"{}\"", fault.name);
@@ -74,6 +79,22 @@ std::string failover_sentences(const Timeline& timeline) {
   return text;
 }
 
+// Many requests can succeed during an outage of some keys, clients or kinds of operation.
+std::string extent_of_outage(const WorkloadTimeline& workload, const OutageSpan& outage) {
+  std::uint64_t ok = 0;
+  std::uint64_t all = 0;
+  for (std::size_t i = 0; i < workload.bins.size(); ++i) {
+    const double from_s = workload.first_s + workload.bin_s * static_cast<double>(i);
+    if (from_s < outage.start_s || from_s + workload.bin_s > outage.end_s) continue;
+    ok += workload.bins[i].ok;
+    all += workload.bins[i].ok + workload.bins[i].fail + workload.bins[i].unknown;
+  }
+  if (!outage.only.empty()) return outage.only == "connect" ? " (new connections)" : " (" + outage.only + " requests)";
+  if (all == 0 || 4 * ok < all) return "";
+  return ok == all ? " (requests were answered late)"
+                   : fmt::format(" ({} % of its requests still succeeded, late or in time)", 100 * ok / all);
+}
+
 std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& longest, bool with_parts) {
   std::string text = workload.name + " was down ";
   if (workload.outages.size() > 1) {
@@ -82,7 +103,7 @@ std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& 
     text += fmt::format("{} times, {} in total, the longest ", workload.outages.size(), seconds_text(total_s));
   }
   text += fmt::format("for {}{}", longest.recovered ? "" : "at least ", seconds_text(longest.length_s()));
-  if (!longest.only.empty()) text += fmt::format(" ({} requests)", longest.only);
+  text += extent_of_outage(workload, longest);
   if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty()) text += ": " + parts;
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }
@@ -93,8 +114,8 @@ bool is_verified(const Verdict& verdict, const std::string& workload, std::strin
   for (const CheckResult& check : verdict.results) {
     if (subject_of_check(check) != workload) continue;
     if (!is_check_of_kind(check, kind) && !is_check_of_kind(check, "linearizable")) continue;
-    // "before …; after …": a restore took back writes between the two.
-    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || check.summary.starts_with("before ")) {
+    // "after vault.restore: …": the check left out the writes that the restore took back.
+    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || check.summary.starts_with("after ")) {
       return false;
     }
     verified = true;
@@ -151,7 +172,8 @@ std::string error_sentences(const Report& report) {
   const ErrorExample& commonest = report.errors.front();
   std::string text = fmt::format("{} failed or got no answer. The commonest error was \"{}\" ({})",
                                  plural(failed, "request"), commonest.error, count_text(commonest.count));
-  if (commonest.exchange.size() > 1) text += ": " + utf8::shortened(commonest.exchange[1], 110);
+  // A long answer is left to the section on errors.
+  if (commonest.exchange.size() > 1 && utf8::length(commonest.exchange[1]) <= 90) text += ": " + commonest.exchange[1];
   return as_sentence(text.substr(0, text.find_last_not_of(' ') + 1));
 }
 
@@ -172,7 +194,10 @@ std::string intact_data_sentences(const Verdict& verdict) {
       const bool fresh = is_verified(verdict, workload, "no_stale_reads");
       by_claim[fresh ? "No data was lost and no read was stale" : "No data was lost"].push_back(workload);
     } else if (all_passed) {
-      by_claim["Every check of data passed"].push_back(workload);
+      const bool restored = checks.front()->summary.starts_with("after ");
+      by_claim[restored ? "Apart from the writes that the restore took back, every check of data passed"
+                        : "Every check of data passed"]
+          .push_back(workload);
     }
   }
   std::string text;

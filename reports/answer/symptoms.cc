@@ -89,7 +89,7 @@ const Wording* wording_of(const CheckResult& check) {
   return found == kWordings.end() ? nullptr : found;
 }
 
-// The numbers before `word`, added up: a summary repeats its counts for the time before and after a restore.
+// The numbers before `word`, added up.
 std::uint64_t counted_in(std::string_view summary, std::string_view word) {
   std::uint64_t sum = 0;
   for (std::size_t at = summary.find(word, 1); at != std::string_view::npos; at = summary.find(word, at + 1)) {
@@ -148,8 +148,9 @@ std::string symptom_text(const CheckResult& check, const Wording& wording) {
       const char* const who = check.check.ends_with(" writes")  ? "Writes of {} were"
                               : check.check.ends_with(" reads") ? "Reads of {} were"
                                                                 : "{} was";
-      return fmt::format("{} down for {}{}, and {} is allowed.", fmt::format(fmt::runtime(who), subject),
-                         budget.observed, check.budget->name.ends_with(" in total") ? " in total" : "", budget.limit);
+      return fmt::format("{} down for {}{}{}, and {} is allowed.", fmt::format(fmt::runtime(who), subject),
+                         check.summary.find("not back") == std::string::npos ? "" : "at least ", budget.observed,
+                         check.budget->name.ends_with(" in total") ? " in total" : "", budget.limit);
     }
     if (wording.check == "recovery" && check.summary.starts_with("recovered ")) {
       return fmt::format("{} took {} to recover after the fault, and {} is allowed.", subject, budget.observed,

@@ -56,6 +56,16 @@ function overviewLanes(lanes, violation) {
   ];
 }
 
+// Behind the last bar, if its own is too narrow for its name.
+function nameLongestPart(panel, bars, y) {
+  const width = (bar) => xOf(panel, bar.until) - xOf(panel, bar.from);
+  const longest = bars.reduce((a, b) => (width(b) > width(a) ? b : a));
+  const text = `longest part: ${longest.text}`;
+  const x = xOf(panel, bars.at(-1).until) + 8;
+  if (longest.text.length * 6.6 + 10 < width(longest) || x + text.length * 6.6 > panel.width) return;
+  panel.svg.append(shape("text", { class: "lane-title", x, y }, text));
+}
+
 function drawLanes(panel) {
   panel.svg.replaceChildren();
   panel.top = 0;
@@ -81,6 +91,7 @@ function drawLanes(panel) {
       }
       panel.svg.append(group);
     }
+    if (lane.bars[0]?.kind.startsWith("part")) nameLongestPart(panel, lane.bars, y + 27.5);
   });
   cursorLine(panel, bottom);
 }

@@ -187,7 +187,7 @@ function addOverview(place, allLanes) {
     fixedPanels.push({ ...panel, svg, compact: true, period: { from: data.from, until: data.until } });
   };
   const title = `Requests per second of ${workload.name}`;
-  const keys = [["ok", "ok"], ["unknown", "outcome unknown"], ["fail", "failed or refused"], ["outage", "outage"]];
+  const keys = [["ok", "ok"], ["unknown", "outcome unknown"], ["fail", "failed or conflict"], ["outage", "outage"]];
   place.append(element("div", { class: "chart-head" }, element("h4", {}, title), legend(keys)));
   add({ workload, height: 112, draw: drawOutcome }, title);
   add({ lanes, height: lanes.length * 21 + 20, draw: drawLanes }, "Faults, role changes and the parts of each outage");

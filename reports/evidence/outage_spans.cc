@@ -11,15 +11,29 @@ namespace {
 
 OutageOptions outage_options_of(const Report& report, const std::string& workload) {
   OutageOptions options{.workload = workload};
-  if (const std::optional<double> limit = outage_limit_s(report.verdict, workload)) {
-    options.at_most = std::chrono::round<Duration>(std::chrono::duration<double>(std::clamp(*limit, 0.0, 1e9)));
+  // The strictest limit, also of reads or writes alone: one below 500 ms makes shorter waits count.
+  const auto tighten = [&](Duration limit) { options.at_most = std::min(options.at_most.value_or(limit), limit); };
+  for (const char* which : {"", " reads", " writes"}) {
+    if (const std::optional<double> limit = outage_limit_s(report.verdict, workload + which)) {
+      tighten(std::chrono::round<Duration>(std::chrono::duration<double>(std::clamp(*limit, 0.0, 1e9))));
+    }
   }
   for (const auto& [path, value] : report.plan.by_path) {
     if (!path.starts_with("checks[") || !path.ends_with("].outage") || value != workload) continue;
-    const auto sustained = document::parse_duration(report.plan.at(path.substr(0, path.find('.')) + ".sustained_for"));
+    const std::string check = path.substr(0, path.find('.'));
+    if (const auto limit = document::parse_duration(report.plan.at(check + ".at_most"))) tighten(*limit);
+    const auto sustained = document::parse_duration(report.plan.at(check + ".sustained_for"));
     if (sustained) options.sustained_for = *sustained;
   }
   return options;
+}
+
+// Scattered single failures are errors rather than outages, unless they exceed a limit.
+bool is_worth_showing(const Outage& outage, const Verdict& verdict, const std::string& workload) {
+  if (!outage.is_stray || outage.length() >= kSustainedFor) return true;
+  return std::ranges::any_of(verdict.results, [&](const CheckResult& check) {
+    return check.judgement != Judgement::kPass && (check.check + " ").starts_with("outage " + workload + " ");
+  });
 }
 
 }  // namespace
@@ -31,6 +45,7 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
   for (WorkloadTimeline& workload : report.timeline.workloads) {
     for (const Outage& outage :
          find_downtime(judged, outage_options_of(report, workload.name), operations_of(judged, workload.name))) {
+      if (!is_worth_showing(outage, report.verdict, workload.name)) continue;
       if (!splitter) splitter.emplace(folder, judged);
       OutageSpan& span = workload.outages.emplace_back();
       span.start_s = seconds(outage.from - history.origin);

@@ -105,7 +105,7 @@ std::string head(const Report& report, const Conclusion& conclusion) {
   }
   out += fmt::format("</p>\n<h1>{}</h1>\n", escape_markup(record.scenario.name));
   if (!record.scenario.about.empty()) {
-    out += fmt::format("<p class=\"about\">{}</p>\n", escape_markup(record.scenario.about));
+    out += fmt::format("<p class=\"about\">Scenario: {}</p>\n", escape_markup(record.scenario.about));
   }
   out += "</header>\n" + answer_box(conclusion.judgement, report.verdict, answer_of(report)) + overview_chart(report);
   if (!known_defect_of(report).empty()) out += "<p class=\"notice\">A known defect explains every failed check.</p>\n";
