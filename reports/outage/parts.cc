@@ -102,6 +102,8 @@ class OutageWalk {
     } else if (!detected.empty()) {
       add(OutagePhase::kDetection, detected.front(), steps.detected);
       add(OutagePhase::kElection, ready, steps.ready);
+    } else if (!has_waited && holder_before(run_, steps.role, at_s_) == ready.node) {
+      add(OutagePhase::kRestart, ready, {});
     } else {
       add(OutagePhase::kFailover, ready, steps.detected);
     }

@@ -142,6 +142,12 @@ TEST_F(OutagePartsTest, ARestartInPlaceDoesNotDependOnTheTtl) {
   EXPECT_EQ(parts_.front().setting, "stack.postgres.loop_wait");
 }
 
+TEST_F(OutagePartsTest, ALeaderThatReloadsItsDataHasNoElection) {
+  line(9, "vault-0", "post-unseal setup complete");
+  EXPECT_EQ(split("vault.register", 4, 9), "restart 5");
+  EXPECT_EQ(parts_advice(parts_), "");
+}
+
 TEST_F(OutagePartsTest, TimeWithoutAQuorumIsNoElection) {
   fault("pause vault-0, vault-1", 4, 20);
   line(5, "vault-2", "heartbeat timeout reached, starting election");
