@@ -212,7 +212,7 @@ struct DowntimeFinder {
     return is_shared ? request.end : request.next_answer;
   }
 
-  // Another stall starts where the answers to slow requests pause for longer than the requests did.
+  // Another stall starts after the queue has emptied, or where its answers pause for longer than the requests did.
   void add_stalls(const RequestStream& stream, std::span<const std::size_t> group,
                   const std::optional<std::string>& kind) {
     std::vector<Outage> stalls;
@@ -222,7 +222,8 @@ struct DowntimeFinder {
       const TimedRequest& request = stream[i];
       if (request.among_failures) continue;
       const Instant end = std::min(end_of_wait(stream, request), request.failed ? relief(last) : kNever);
-      if (stalls.empty() || end - answered > request.at - stream[i - 1].at + rule.patience)
+      if (stalls.empty() || (request.at > answered && !stream[i - 1].slow) ||
+          end - answered > request.at - stream[i - 1].at + rule.patience)
         stalls.push_back({.from = request.at, .to = request.at, .kind = kind});
       answered = std::max(answered, end);
       Outage& stall = stalls.back();
@@ -230,11 +231,11 @@ struct DowntimeFinder {
       stall.end = end_after(request.next_answer == kNever ? kNever : stall.to);
       stall.failed += request.at < stall.to ? 1 : 0;
       stall.held_up += request.at < stall.to && request.slow ? 1 : 0;
-      stall.is_stray = stall.length() <= rule.patience;
+      stall.is_stray = rule.share < 1 && stall.length() <= rule.patience;
     }
     const bool has_failure = std::ranges::any_of(group, [&](std::size_t i) { return stream[i].failed; });
     for (const Outage& stall : stalls) {
-      if (has_failure || !stall.is_stray) found.push_back(stall);
+      if (has_failure || stall.length() > rule.patience) found.push_back(stall);
     }
   }
 };
