@@ -117,7 +117,9 @@ function rate(workload, series, index) {
 function columnsOf(workload, index) {
   const [ok, unknown, fail] = ["ok", "unknown", "fail"].map((series) => rate(workload, series, index));
   const [from, until, onset] = [binFrom(workload, index), binUntil(workload, index), workload.onset[index]];
-  const begins = unknown + fail > 0 && !(workload.unknown[index - 1] + workload.fail[index - 1] > 0);
+  const failing = (bin) => workload.unknown[bin] + workload.fail[bin] > 0;
+  // A lone failure keeps its whole bin, or it would be too thin to see.
+  const begins = !failing(index - 1) && failing(index) && (failing(index + 1) || unknown + fail > ok / 5);
   if (!begins || onset <= from || onset >= until) return [{ from, until, ok, unknown, fail }];
   const total = ok + unknown + fail;
   const denser = Math.min((until - from) / (until - onset), total / (unknown + fail));

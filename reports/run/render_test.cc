@@ -426,8 +426,10 @@ TEST(Files, ARunFolderBecomesAllReports) {
   ASSERT_TRUE(save_test_run(folder / "").ok());
   const Result<Report> report = load_report(folder / "");
   ASSERT_TRUE(report.ok()) << report.error().message();
-  // The same from memory and from the streamed file.
-  EXPECT_EQ(render_html(*report), render_html(test_report()));
+  // The same from memory and from the file.
+  Report from_memory = test_report();
+  add_history(test_history(), folder / "", from_memory);
+  EXPECT_EQ(render_html(*report), render_html(from_memory));
   const Result<void> written = write_all(*report, folder / "");
   ASSERT_TRUE(written.ok()) << written.error().message();
   for (const char* name : {kHtmlFile, kJunitFile, kResultFile, kMarkdownFile}) {
