@@ -244,7 +244,8 @@ struct DowntimeFinder {
 void absorb(Outage& period, const Outage& later) {
   const bool follows = later.from >= period.to && later.from > period.from;
   const auto both = [&](std::uint64_t a, std::uint64_t b) { return follows ? a + b : std::max(a, b); };
-  if (later.length() > 2 * period.length()) {
+  const bool hides_failures = period.failed > period.held_up && later.failed == later.held_up;
+  if (later.length() > 2 * period.length() && !hides_failures) {
     period.kind = later.kind;
   } else if (2 * later.length() >= period.length() && later.kind != period.kind && later.failed > period.failed) {
     period.kind.reset();
