@@ -103,7 +103,7 @@ TEST_F(Page, PeopleCanMoveAboutInIt) {
     latency.focus();
     key(latency, "End");
     key(latency, "ArrowLeft");
-    const cursors = [...document.querySelectorAll(".cursor")];
+    const cursors = [...document.querySelectorAll("svg[tabindex] .cursor")];
     set("cursors", cursors.filter((cursor) => cursor.getAttribute("visibility") === "visible").length);
     set("synced", String(new Set(cursors.map((cursor) => cursor.getAttribute("x1"))).size === 1));
     set("readout", document.querySelector("output[data-series=p50]").textContent);
