@@ -87,7 +87,7 @@ class MissingProtections(AttachCase):
         self.expect(command, 1)
         (sealed,) = [pod for pod in vault.pods() if not pod.ready]
         needs_person = rf"\(pod {sealed}\) needs a person: .*unseal"
-        self.assertRegex(re.findall(r"(?m)^.*\bFAIL.*", command.output)[0], needs_person)
+        self.assertRegex(re.findall(r"(?m)^\S.*", command.output)[0], needs_person)  # progress lines are indented
         self.assertEqual(vault.test_data(), [])
 
         vault.unseal()
