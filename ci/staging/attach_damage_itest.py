@@ -37,7 +37,8 @@ class MissingProtections(AttachCase):
     def attach_to(self, part: Component, component: str) -> None:
         """Installs the part with all grants, so that only chamber's own refusal protects it."""
         secret = ("secret", f"chamber-{component}", "--namespace", HOME)
-        self.addCleanup(self.cluster.kubectl, "patch", *secret, "--patch", json.dumps({"data": self.cluster.get(*secret)["data"]}))
+        self.addCleanup(self.cluster.kubectl, "patch", *secret, "--patch",
+                        json.dumps({"data": self.cluster.get(*secret)["data"]}))
         part.directory.mkdir()
         self.addCleanup(part.uninstall)
         part.install()

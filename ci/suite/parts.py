@@ -182,7 +182,7 @@ def kubernetes_parts() -> Iterator[Part]:
                (tests("^MatrixJob$", 1), Command("python3 -m unittest ci.staging.selfcheck", files=r"/selfcheck\.py$")))
     yield Part("attach-scenarios", "scenarios on a running platform", WITH_CLUSTER, (tests(r"^Attach\.Scenarios$", 1),))
     yield Part("attach-safety", "refusals and stop conditions", WITH_CLUSTER, (tests(r"^Attach\.RefusalsAndStops$", 1),))
-    yield Part("attach-damage", "attached runs on platforms that lack a protection", WITH_CLUSTER, (tests(r"^Attach\.Damage$", 1),))
+    yield Part("attach-damage", "attached runs on unprotected platforms", WITH_CLUSTER, (tests(r"^Attach\.Damage$", 1),))
     yield Part("attach-grants", "the limits of the grants, and their removal", WITH_CLUSTER, (tests(r"^Attach\.Grants$", 1),))
     yield Part("attach-kills", "attached runs that are killed", WITH_CLUSTER, (tests(r"^Attach\.Kills$", 1),))
 

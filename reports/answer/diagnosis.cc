@@ -11,6 +11,7 @@
 #include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -45,6 +46,14 @@ std::string downtime_advice(const Report& report) {
   return longest == nullptr ? "" : parts_advice(longest->parts);
 }
 
+// Whether the setting belongs to the workload's component, or to one that it needs. A team's service may need any.
+bool can_affect(std::string_view setting, const std::string& workload) {
+  const auto* const component = language::standard_vocabulary().component(workload.substr(0, workload.find('.')));
+  if (component == nullptr || component->declaration) return true;
+  const auto has_it = [&](const std::string& name) { return setting.starts_with("stack." + name + "."); };
+  return has_it(component->name) || std::ranges::any_of(component->needs, has_it);
+}
+
 // The stack's own setting, where one explains lost writes of this workload.
 void blame_durability_setting(const Report& report, const std::string& workload, RunDiagnosis& diagnosis) {
   struct Unsafe {
@@ -52,14 +61,11 @@ void blame_durability_setting(const Report& report, const std::string& workload,
     const char* value;
     const char* safe;
   };
-  for (const char* other : {"vault.", "objectstore.", "redis.", "ingress."}) {
-    if (workload.starts_with(other)) return;
-  }
   for (const Unsafe& unsafe :
        {Unsafe{"stack.postgres.replication", "asynchronous", "synchronous"},
         Unsafe{"stack.postgres.synchronous_commit", "off", "on"},
         Unsafe{"stack.postgres.synchronous_commit", "local", "on"}, Unsafe{"stack.postgres.fsync", "false", "true"}}) {
-    if (report.plan.at(unsafe.path) != unsafe.value) continue;
+    if (report.plan.at(unsafe.path) != unsafe.value || !can_affect(unsafe.path, workload)) continue;
     diagnosis.cause =
         fmt::format("{} is {}, so PostgreSQL acknowledges a commit before it is safe.", unsafe.path, unsafe.value);
     diagnosis.next = fmt::format("Set {} to {} and run again.", unsafe.path, unsafe.safe);
@@ -78,7 +84,7 @@ std::string outage_remedy(const Report& report, const CheckResult& check) {
   const OutageSpan& outage = *std::ranges::min_element(
       workload->outages, {}, [&](const OutageSpan& one) { return std::abs(one.length_s() - check.budget->observed); });
   const std::string advice = parts_advice(outage.parts);
-  if (!advice.empty()) return advice + " Change that, or raise the limit if this downtime is acceptable.";
+  if (!advice.empty()) return advice + " Change that first.";
   return fmt::format(
       "chamber found no setting that explains this outage. Read the errors and the server logs from {:.1f} s on.",
       outage.start_s);

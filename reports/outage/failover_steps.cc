@@ -1,8 +1,6 @@
 #include "reports/outage/failover_steps.h"
 
-#include "harness/base/home.h"
-#include "harness/document/json_value.h"
-#include "harness/document/parse.h"
+#include "reports/evidence/component_file.h"
 
 namespace chamber {
 namespace {
@@ -29,16 +27,7 @@ document::Shape<FailoverSteps> failover_steps_shape() {
 }  // namespace
 
 Result<std::vector<FailoverSteps>> failover_steps_of(const std::string& component) {
-  const std::filesystem::path file = home_folder() / "fixtures" / component / "failover.yaml";
-  std::error_code problem;
-  if (!std::filesystem::exists(file, problem)) return std::vector<FailoverSteps>();
-  const std::string text = CHAMBER_TRY(document::read_text(file));
-  document::Mistakes mistakes;
-  const auto root = document::parse(text, file.string(), mistakes);
-  CHAMBER_CHECK(mistakes.result());
-  auto steps = document::many(failover_steps_shape()).read(*root, mistakes);
-  CHAMBER_CHECK(mistakes.result());
-  return *std::move(steps);
+  return read_component_file(component, "failover.yaml", failover_steps_shape());
 }
 
 }  // namespace chamber

@@ -77,7 +77,8 @@ class Component(ABC):
 
     def uninstall(self) -> None:
         self.cluster.kubectl("delete", "namespace", self.namespace, "--ignore-not-found")
-        self.cluster.kubectl("delete", "pv", *(f"{self.namespace}-{folder.name}" for folder in self.volumes()), "--ignore-not-found")
+        self.cluster.kubectl("delete", "pv", *(f"{self.namespace}-{folder.name}" for folder in self.volumes()),
+                             "--ignore-not-found")
         self.cluster.on_node("rm", "-rf", *map(str, self.volumes()))
         shutil.rmtree(self.directory)
 

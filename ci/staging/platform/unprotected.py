@@ -35,7 +35,7 @@ class MinioWithoutVolume(Minio):
         r"(?s) +volumeMounts:.*": "",
     }
 
-    def check_servers(self, pods: list[Pod]) -> None:
+    def check_servers(self, _pods: list[Pod]) -> None:
         self.mc("ls", "minio")
 
 
