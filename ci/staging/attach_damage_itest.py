@@ -89,10 +89,10 @@ class MissingProtections(AttachCase):
         (sealed,) = [pod for pod in vault.pods() if not pod.ready]
         needs_person = rf"\(pod {sealed}\) needs a person: .*unseal"
         self.assertRegex(re.findall(r"(?m)^\S.*", command.output)[0], needs_person)  # progress lines are indented
-        self.assertEqual(vault.test_data(), [])
 
         vault.unseal()
         eventually("its health", vault.check_health)
+        self.assertEqual(eventually("its test data", vault.test_data, 60), [])
         load = self.write_scenario(seconds=3)
         self.refused(3, f"not run: .*{needs_person}.*--lift", load)
         self.lift()
