@@ -134,7 +134,7 @@ TEST_F(AttachFit, TheGuardRefusesAFaultAndNoticesOtherFailures) {
   ASSERT_TRUE(guard.check_other_nodes());
   cluster_.pod(2)["status"]["containerStatuses"][0]["restartCount"] = 1;
   EXPECT_THAT(guard.check_other_nodes().error().message(), testing::HasSubstr("vault/vault-2 has restarted"));
-  EXPECT_THAT(cluster_.calls, testing::Each(testing::StartsWith("GET ")));
+  EXPECT_THAT(cluster_.calls, testing::Each(testing::ContainsRegex("^GET |dryRun=All$")));
 }
 
 }  // namespace
