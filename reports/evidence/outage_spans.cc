@@ -43,8 +43,7 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
   const History& judged = stuck ? *stuck : history;
   std::optional<OutageSplitter> splitter;  // reads the logs
   for (WorkloadTimeline& workload : report.timeline.workloads) {
-    for (const Outage& outage :
-         find_downtime(judged, outage_options_of(report, workload.name), operations_of(judged, workload.name))) {
+    for (const Outage& outage : find_outages(judged, outage_options_of(report, workload.name))) {
       if (!is_worth_showing(outage, report.verdict, workload.name)) continue;
       if (!splitter) splitter.emplace(folder, judged);
       OutageSpan& span = workload.outages.emplace_back();
