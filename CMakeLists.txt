@@ -29,5 +29,5 @@ add_subdirectory(harness/cli)
 chamber_data(harness/schemas/*.json ci/gate.yaml ci/init/**)
 # The manual, and the user pages and images that it links to.
 chamber_data(harness/docs/** README.md TESTING-FRAMEWORK.md scenarios/README.md fixtures/what-servers-do.md
-             fixtures/identity/standin/README.md reports/*.png)
+             fixtures/components/identity/standin/README.md reports/*.png)
 include(Package)

@@ -13,7 +13,7 @@ def named_in(line: str) -> set[str]:
     """By an include from its folder, or by a string that is its name or starts like one of its words, nodes or tasks."""
     code = match[0] if (match := CODE.match(line)) else ""
     names = "|".join(layers.components(add_ons=False))
-    found = re.findall(rf'"({names})(?:"|\.[\w.-]*"|-\d|: )|#include "fixtures/({names})/', code)
+    found = re.findall(rf'"({names})(?:"|\.[\w.-]*"|-\d|: )|#include "fixtures/components/({names})/', code)
     return {string or folder for string, folder in found}
 
 
@@ -29,4 +29,4 @@ def wrong_name(path: pathlib.Path, line: str) -> str | None:
     if not named or layers.TEST_FILE.search(str(path)):
         return None
     wrong = sorted(named - allowed_in(path))
-    return f"names the component {wrong[0]}; put this into its Definition in fixtures/{wrong[0]}/" if wrong else None
+    return f"names the component {wrong[0]}; put this into its Definition in fixtures/components/{wrong[0]}/" if wrong else None

@@ -14,7 +14,7 @@ def refused(path, line):
 class ComponentNamesTest(unittest.TestCase):
     def test_generic_code_may_not_name_a_component(self):
         for line in ('if (name == "kms") return;', 'resolve("vault.leader");', 'kill("postgres-0");', '{"dcs: quorum"}',
-                     '#include "fixtures/vault/vault.h"', 'get("https://host/", "identity");'):
+                     '#include "fixtures/components/vault/vault.h"', 'get("https://host/", "identity");'):
             for path in ("harness/session/target.cc", "scenarios/runner/runner.cc", "fixtures/platform/platform.cc"):
                 self.assertTrue(refused(path, line), f"{path}: {line}")
 
@@ -24,9 +24,9 @@ class ComponentNamesTest(unittest.TestCase):
         self.assertFalse(refused("harness/cell/stack_test.cc", 'stack.nodes("vault");'))
 
     def test_a_component_may_name_only_those_that_it_declares(self):
-        self.assertFalse(refused("fixtures/kms/kms.cc", '"kms: ready", "vault"'))
-        self.assertFalse(refused("fixtures/vault/provision/setup.cc", '"postgres"'))
-        self.assertTrue(refused("fixtures/vault/provision/setup.cc", '"redis"'))
+        self.assertFalse(refused("fixtures/components/kms/kms.cc", '"kms: ready", "vault"'))
+        self.assertFalse(refused("fixtures/components/vault/provision/setup.cc", '"postgres"'))
+        self.assertTrue(refused("fixtures/components/vault/provision/setup.cc", '"redis"'))
 
     def test_the_layer_rule_follows_subfolders_and_tells_tests_from_source(self):
         line = '#include "fixtures/registry/registry.h"'

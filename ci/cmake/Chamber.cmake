@@ -119,7 +119,7 @@ endfunction()
 # other code with -Og, which compiles much faster.
 # With HEAVY_TESTS its tests are optimised, too: what they compute takes longer than the compiler, and the linker
 # takes templates that a test and the library share from the test.
-# With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/local/in_cell.h).
+# With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/substrates/local/in_cell.h).
 function(chamber_folder name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS;KNOWS")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cc)

@@ -15,7 +15,7 @@ kubeadmConfigPatches:
   - |
     kind: ClusterConfiguration
     etcd: {local: {extraArgs: {unsafe-no-fsync: "true"}}}
-    # cluster_config() in fixtures/kind/cluster/cluster.cc has the reason.
+    # cluster_config() in fixtures/substrates/kind/cluster/cluster.cc has the reason.
     scheduler: {extraArgs: {pod-max-in-unschedulable-pods-duration: 5s}}
     apiServer:
       extraArgs:

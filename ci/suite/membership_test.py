@@ -14,9 +14,10 @@ class Membership(unittest.TestCase):
         self.parts = parts.all_parts()
 
     def test_new_files_that_nothing_runs_are_found(self):
-        for file in ("fixtures/kms/emulator/key_test.go", "fixtures/redis/tool_test.py", "ci/new-test", "harness/new_fuzz.cc",
+        for file in ("fixtures/components/kms/emulator/key_test.go", "fixtures/components/redis/tool_test.py",
+                     "ci/new-test", "harness/new_fuzz.cc",
                      "scenarios/family/new.yaml", "scenarios/seal/vault-1.21.yaml", "scenarios/seal/sub/x.yml", "ci/rust-tests",
-                     "fixtures/kind/images/etcd/x_test.go", "fixtures/kind/images/sub/x_test.py"):
+                     "fixtures/substrates/kind/images/etcd/x_test.go", "fixtures/substrates/kind/images/sub/x_test.py"):
             self.assertEqual(len(list(membership.files_without_part([file], self.parts))), 1, file)
 
     def test_a_scenario_needs_its_healthy_and_broken_run_and_one_on_kind(self):

@@ -124,7 +124,7 @@ def integration_parts() -> Iterator[Part]:
         Ctest("scenario", 2),
         Command("ci/matrix-test"),
         Command("ci/installed-test"),
-        Command("ci/go-tests", files=r"^fixtures/identity/standin/\w+_test\.go$")))
+        Command("ci/go-tests", files=r"^fixtures/components/identity/standin/\w+_test\.go$")))
 
 
 def scenario_parts(substrate: str) -> Iterator[Part]:
@@ -169,7 +169,7 @@ def kubernetes_parts() -> Iterator[Part]:
 
     yield Part("kind-basics", "the image builder and the first tests on Kubernetes", WITH_CLUSTER, (
         Command("ci/images test",
-                files=r"^fixtures/kind/images/(\w+_test\.py|(runtime-filter|kubernetes/node-agent)/\w+_test\.go)$"),
+                files=r"^fixtures/substrates/kind/images/(\w+_test\.py|(runtime-filter|kubernetes/node-agent)/\w+_test\.go)$"),
         Ctest("kind", 9, only=KIND_BASICS)))
     yield Part("kind-cells", "cells on Kubernetes: faults, isolation and clean-up", WITH_CLUSTER, (tests(r"^KindCells\.", 12),))
     yield Part("kind-platforms", "a team's own components and services", WITH_CLUSTER,

@@ -8,9 +8,9 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/cluster/cluster.h"
 #include "fixtures/kubernetes/render/manifests.h"
 #include "fixtures/platform/platform.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"

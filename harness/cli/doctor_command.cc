@@ -7,11 +7,11 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/image_supply.h"
-#include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/table.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/image_supply.h"
+#include "fixtures/substrates/kind/packets/packet_holder.h"
 #include "harness/base/proc.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/doctor_of_platform.h"

@@ -2,12 +2,12 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/kind/cluster/own_images.h"
-#include "fixtures/kind/node/kubernetes_nodes.h"
 #include "fixtures/kubernetes/render/describing_substrate.h"
 #include "fixtures/kubernetes/render/manifests.h"
 #include "fixtures/platform/platform.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/kind/cluster/own_images.h"
+#include "fixtures/substrates/kind/node/kubernetes_nodes.h"
 #include "harness/cli/commands.h"
 #include "harness/session/named_stack.h"
 #include "harness/session/platform/team_services.h"

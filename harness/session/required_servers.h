@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/kind/cluster/image_catalogue.h"
+#include "fixtures/substrates/kind/cluster/image_catalogue.h"
 #include "harness/base/result.h"
 #include "harness/cell/stack.h"
 

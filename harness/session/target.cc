@@ -1,7 +1,7 @@
 #include "harness/session/target.h"
 
-#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/kind/cluster/image_supply.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/drivers/driver.h"
 #include "harness/session/machine_limits.h"

@@ -15,7 +15,7 @@ namespace chamber {
 template <typename T>
 Result<std::vector<T>> read_component_file(const std::string& component, const char* name,
                                            const document::Shape<T>& item) {
-  const std::filesystem::path file = home_folder() / "fixtures" / component / name;
+  const std::filesystem::path file = home_folder() / "fixtures/components" / component / name;
   std::error_code problem;
   if (!std::filesystem::exists(file, problem)) return std::vector<T>();
   const std::string text = CHAMBER_TRY(document::read_text(file));

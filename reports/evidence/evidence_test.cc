@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "fixtures/loadbalancer/loadbalancer.h"
-#include "fixtures/postgres/provision/config.h"
+#include "fixtures/components/loadbalancer/loadbalancer.h"
+#include "fixtures/components/postgres/provision/config.h"
 #include "harness/base/secrets.h"
 #include "harness/history/test_files.h"
 #include "harness/load/first_failures.h"

@@ -1,4 +1,4 @@
-// How a component's failover shows in its logs: the contents of a file such as fixtures/vault/failover.yaml.
+// How a component's failover shows in its logs: the contents of a file such as fixtures/components/vault/failover.yaml.
 #pragma once
 
 #include <string>

@@ -8,9 +8,9 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/metrics/settings.h"
-#include "fixtures/postgres/settings.h"
-#include "fixtures/vault/settings.h"
+#include "fixtures/components/metrics/settings.h"
+#include "fixtures/components/postgres/settings.h"
+#include "fixtures/components/vault/settings.h"
 #include "harness/document/parse.h"
 #include "scenarios/words/words.h"
 

@@ -11,7 +11,7 @@ namespace chamber::language {
 
 // The faults that can be done to any node; their implementations are in chaos/.
 [[nodiscard]] std::vector<FaultSpec> node_faults();
-// What only Kubernetes does to nodes: fixtures/kind/.
+// What only Kubernetes does to nodes: fixtures/substrates/kind/.
 [[nodiscard]] std::vector<FaultSpec> pod_faults();
 
 // The names of the components for which this holds.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "fixtures/attach/grants.h"
-#include "fixtures/attach/manifests.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/attach/grants.h"
+#include "fixtures/substrates/attach/manifests.h"
 #include "harness/base/eventually.h"
 #include "harness/session/attach/harness_job.h"
 #include "harness/session/progress.h"

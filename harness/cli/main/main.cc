@@ -5,15 +5,15 @@
 #include <cstdlib>
 #include <optional>
 
-#include "fixtures/attach/manifests.h"
-#include "fixtures/fault_agent/agent.h"
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/cluster_keeper.h"
-#include "fixtures/kind/faults/fault_holder.h"
-#include "fixtures/kind/kind_hosts.h"
-#include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/servers/surroundings.h"
+#include "fixtures/substrates/attach/manifests.h"
+#include "fixtures/substrates/fault_agent/agent.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/cluster_keeper.h"
+#include "fixtures/substrates/kind/faults/fault_holder.h"
+#include "fixtures/substrates/kind/kind_hosts.h"
+#include "fixtures/substrates/kind/packets/packet_holder.h"
 #include "harness/base/home.h"
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "fixtures/attach/attach_file.h"
 #include "fixtures/servers/catalogue.h"
+#include "fixtures/substrates/attach/attach_file.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"

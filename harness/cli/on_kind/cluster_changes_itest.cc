@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
-#include "fixtures/kind/node/kubernetes_nodes.h"
+#include "fixtures/substrates/kind/node/kubernetes_nodes.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/on_kind/test_kind_cells.h"
 #include "harness/net/auth/base64.h"

@@ -7,10 +7,10 @@
 #include <random>
 #include <set>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/cluster_keeper.h"
-#include "fixtures/kind/node/kubernetes_nodes.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/cluster_keeper.h"
+#include "fixtures/substrates/kind/node/kubernetes_nodes.h"
 #include "harness/base/home.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/on_kind/test_kind_cells.h"

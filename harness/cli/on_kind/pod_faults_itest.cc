@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <signal.h>
 
-#include "fixtures/kind/node/pod_group.h"
+#include "fixtures/substrates/kind/node/pod_group.h"
 #include "harness/base/proc.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/on_kind/test_kind_cells.h"

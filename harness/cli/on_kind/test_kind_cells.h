@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/cluster_keeper.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/cluster_keeper.h"
 #include "harness/cli/test_program.h"
 
 namespace chamber::test {

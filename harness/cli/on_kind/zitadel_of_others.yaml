@@ -1,5 +1,5 @@
 # A team's identity server, with the labels and object names of ZITADEL's chart, on the database of
-# postgres_of_others.yaml. The image is chamber's stand-in (fixtures/identity/standin), not ZITADEL. As in the chart, a Job
+# postgres_of_others.yaml. The image is chamber's stand-in (fixtures/components/identity/standin), not ZITADEL. As in the chart, a Job
 # sets up the database and stores the administrator's token in a Secret. The tests fill in the ${…} values.
 apiVersion: v1
 kind: Namespace

@@ -2,8 +2,8 @@
 
 #include <fmt/ranges.h>
 
-#include "fixtures/attach/substrate/agents.h"
 #include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/substrates/attach/substrate/agents.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "fixtures/attach/survey.h"
+#include "fixtures/substrates/attach/survey.h"
 
 namespace chamber {
 

@@ -4,8 +4,8 @@
 
 #include <functional>
 
-#include "fixtures/attach/recovery/volumes.h"
-#include "fixtures/attach/test_cluster.h"
+#include "fixtures/substrates/attach/recovery/volumes.h"
+#include "fixtures/substrates/attach/test_cluster.h"
 #include "harness/base/random.h"
 #include "harness/history/test_seeds.h"
 #include "harness/session/attach/attach_fit.h"

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "fixtures/attach/substrate/agents.h"
 #include "fixtures/kubernetes/discovery/finding.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/attach/substrate/agents.h"
 #include "harness/cell/target_list.h"
 #include "harness/session/attach/admission.h"
 #include "harness/session/platform/platform_fit.h"

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "fixtures/attach/test_cluster.h"
+#include "fixtures/substrates/attach/test_cluster.h"
 #include "harness/base/home.h"
 #include "harness/session/attach/blast_radius.h"
 #include "scenarios/runner/chaos_plan.h"

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "fixtures/attach/consent.h"
-#include "fixtures/attach/grants.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/attach/consent.h"
+#include "fixtures/substrates/attach/grants.h"
 
 namespace chamber {
 

@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "fixtures/attach/grants_check.h"
-#include "fixtures/attach/home.h"
-#include "fixtures/attach/survey.h"
+#include "fixtures/substrates/attach/grants_check.h"
+#include "fixtures/substrates/attach/home.h"
+#include "fixtures/substrates/attach/survey.h"
 #include "harness/session/platform/team_platform.h"
 
 namespace chamber {

@@ -4,7 +4,7 @@
 
 #include <mutex>
 
-#include "fixtures/attach/substrate/agents.h"
+#include "fixtures/substrates/attach/substrate/agents.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/session/attach/admission.h"

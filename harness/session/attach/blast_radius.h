@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "fixtures/attach/substrate/attached_substrate.h"
+#include "fixtures/substrates/attach/substrate/attached_substrate.h"
 #include "harness/base/eventually.h"
 #include "harness/session/attach/attached_platform.h"
 #include "harness/session/attach/stop_conditions.h"

@@ -2,10 +2,10 @@
 
 #include <thread>
 
-#include "fixtures/attach/consent.h"
-#include "fixtures/attach/manifests.h"
-#include "fixtures/attach/stop_query.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/attach/consent.h"
+#include "fixtures/substrates/attach/manifests.h"
+#include "fixtures/substrates/attach/stop_query.h"
 #include "harness/base/log.h"
 #include "harness/base/random.h"
 #include "harness/base/secrets.h"

@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
-#include "fixtures/attach/manifests.h"
 #include "fixtures/kubernetes/prepare/fields.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/attach/manifests.h"
 #include "harness/base/eventually.h"
 #include "harness/base/version.h"
 #include "harness/base/whole_file.h"

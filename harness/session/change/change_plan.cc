@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "fixtures/rollout/actions.h"
+#include "fixtures/components/rollout/actions.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <set>
 
-#include "fixtures/kind/cluster/install_plan.h"
 #include "fixtures/kubernetes/prepare/fields.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/substrates/kind/cluster/install_plan.h"
 #include "harness/document/yaml_name.h"
 #include "harness/session/platform/foreseen_platform.h"
 

@@ -3,11 +3,11 @@
 
 #include <thread>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/cluster_keeper.h"
-#include "fixtures/kind/cluster/image_supply.h"
-#include "fixtures/kind/cluster/install_plan.h"
 #include "fixtures/servers/surroundings.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/cluster_keeper.h"
+#include "fixtures/substrates/kind/cluster/image_supply.h"
+#include "fixtures/substrates/kind/cluster/install_plan.h"
 #include "harness/base/eventually.h"
 #include "harness/base/home.h"
 #include "harness/base/log.h"

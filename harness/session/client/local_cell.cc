@@ -1,7 +1,7 @@
 // A cell on the substrate `local`, from outside.
 #include <signal.h>
 
-#include "fixtures/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/base/log.h"
 #include "harness/net/listener.h"
 #include "harness/process/cgroup_cleaner.h"

@@ -2,12 +2,12 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/image_supply.h"
-#include "fixtures/kind/kind_substrate.h"
-#include "fixtures/kind/node/kubernetes_nodes.h"
-#include "fixtures/kind/packets/packet_holder.h"
 #include "fixtures/kubernetes/change/deployer.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/image_supply.h"
+#include "fixtures/substrates/kind/kind_substrate.h"
+#include "fixtures/substrates/kind/node/kubernetes_nodes.h"
+#include "fixtures/substrates/kind/packets/packet_holder.h"
 #include "harness/process/skewed_clocks.h"
 #include "harness/session/drivers/driver.h"
 

@@ -1,5 +1,5 @@
 // The substrate `local`: server processes in namespaces.
-#include "fixtures/local/local_substrate.h"
+#include "fixtures/substrates/local/local_substrate.h"
 #include "harness/disk/disk.h"
 #include "harness/process/memory_group.h"
 #include "harness/process/skewed_clocks.h"

@@ -15,8 +15,8 @@
 #include <optional>
 #include <thread>
 
-#include "fixtures/kind/cluster/cluster.h"
-#include "fixtures/kind/cluster/files_owner.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
+#include "fixtures/substrates/kind/cluster/files_owner.h"
 #include "harness/base/log.h"
 #include "harness/base/secrets.h"
 #include "harness/cell/substrates.h"

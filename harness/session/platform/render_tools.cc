@@ -7,10 +7,10 @@
 
 #include <csignal>
 
-#include "fixtures/kind/cluster/image_supply.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/kubernetes/sources/source_home.h"
 #include "fixtures/servers/cache.h"
+#include "fixtures/substrates/kind/cluster/image_supply.h"
 #include "harness/base/log.h"
 #include "harness/process/process.h"
 #include "harness/session/client/cell_client.h"

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "fixtures/kind/cluster/own_images.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/service/adoption.h"
+#include "fixtures/substrates/kind/cluster/own_images.h"
 
 namespace chamber {
 
