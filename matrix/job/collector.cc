@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fstream>
 
-#include "fixtures/kubectl/kubectl.h"
+#include "fixtures/kubernetes/api/kubectl.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/mistakes.h"
 #include "harness/document/quantity.h"

@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <functional>
 
-#include "fixtures/kubectl/kubectl.h"
+#include "fixtures/kubernetes/api/kubectl.h"
 #include "matrix/job/collector.h"
 #include "matrix/job/manifest.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <thread>
 
-#include "fixtures/kubectl/kubectl.h"
+#include "fixtures/kubernetes/api/kubectl.h"
 #include "matrix/job/collector.h"
 
 namespace chamber::matrix {

@@ -15,6 +15,7 @@ struct ObjectName {
   std::string kind;
   std::string name_space;  // empty: a kind without one; in a list, all namespaces
   std::string name = {};
+  std::string subresource = {};  // "status"
 };
 
 // Any thread. An error is kUnavailable when a later attempt may succeed, such as while a webhook starts, and kInput

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "fixtures/kubernetes/prepare/fields.h"
+#include "fixtures/kubernetes/api/fields.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/substrates/attach/manifests.h"
 #include "harness/base/eventually.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "fixtures/kubernetes/prepare/fields.h"
+#include "fixtures/kubernetes/api/fields.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/substrates/kind/cluster/install_plan.h"

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/kubernetes/api/fields.h"
 #include "fixtures/kubernetes/api/kube_client.h"
 #include "fixtures/kubernetes/api/rollout.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/operators.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
-#include "fixtures/kubernetes/prepare/fields.h"
 #include "fixtures/registry/registry.h"
 #include "harness/base/eventually.h"
 #include "harness/net/auth/base64.h"
