@@ -177,6 +177,7 @@ struct BudgetSpec {
   std::string component;  // whose live configuration it comes from
   std::string doc;
   std::int64_t least_nodes = 1;  // of the component: with fewer the budget is of something that can't happen
+  std::string alias_of = {};     // the budget that it is another name for
 };
 
 struct Vocabulary {

@@ -196,7 +196,7 @@ TEST_F(WholePeriod, AlertsThatWereNotWatchedMayHaveFired) {
 
 TEST_F(WholePeriod, RefusedNamesAnAfterThatOutlastsTheFault) {
   simulate_plan(shipped_plan("failover/postgres-dcs-quorum-lost-no-failsafe"));
-  budgets_["patroni.demotion_budget"].value = 20;
+  budgets_["postgres.demotion_budget"].value = 20;
   EXPECT_THAT(result_of("refused postgres.append").summary,
               testing::ContainsRegex("`after` is 20.*the longest fault lasted 1"));
 }

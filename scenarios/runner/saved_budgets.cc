@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 
+#include "fixtures/registry/registry.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
@@ -46,9 +47,11 @@ Result<void> save_budgets(const language::NamedBudgets& budgets, const std::file
 
 Result<language::NamedBudgets> load_budgets(const std::filesystem::path& folder, const Verdict& verdict) {
   const std::filesystem::path file = folder / kBudgetsFile;
-  if (std::error_code error; !std::filesystem::exists(file, error)) return budgets_in(verdict);
+  if (std::error_code error; !std::filesystem::exists(file, error))
+    return with_budget_aliases(definitions(), budgets_in(verdict));
   const auto saved = nlohmann::json::parse(CHAMBER_TRY(document::read_text(file)), nullptr, false);
-  return document::read_json(budgets_shape(), saved).context(file.string());
+  return with_budget_aliases(definitions(),
+                             CHAMBER_TRY(document::read_json(budgets_shape(), saved).context(file.string())));
 }
 
 }  // namespace chamber

@@ -30,6 +30,7 @@ TEST(SavedBudgets, ComeFromTheirFileOrFromTheVerdictOfAnOlderRun) {
 
   ASSERT_TRUE(older && saved);
   EXPECT_EQ(older->at("patroni.demotion_budget").value, 9);
+  EXPECT_EQ(older->at("postgres.demotion_budget").value, 9);
   EXPECT_EQ(older->at("patroni.demotion_budget").source, "ttl (8 s) + loop_wait");
   EXPECT_EQ(saved->at("raft.election_budget").value, 6);
   EXPECT_EQ(saved->size(), 1U);

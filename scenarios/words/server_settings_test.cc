@@ -52,8 +52,8 @@ TEST(ServerSettings, NominalBudgetsFollowThem) {
     const chamber::Stack stack = cell_stack(plan_with_stack("  postgres: 3\n  vault: 3\n", overrides).value()).value();
     return find_definition(definitions(), component)->nominal_budgets(stack).at(name).value;
   };
-  EXPECT_EQ(budget("postgres", "patroni.failover_budget", {"stack.postgres.patroni_config={ttl: 30, loop_wait: 10}"}),
-            budget("postgres", "patroni.failover_budget", {}) + (30 - 8) + 2 * (10 - 1));
+  EXPECT_EQ(budget("postgres", "postgres.failover_budget", {"stack.postgres.patroni_config={ttl: 30, loop_wait: 10}"}),
+            budget("postgres", "postgres.failover_budget", {}) + (30 - 8) + 2 * (10 - 1));
   EXPECT_EQ(budget("vault", "raft.election_budget", {"stack.vault.config.storage.raft.performance_multiplier=5"}), 26);
 }
 
