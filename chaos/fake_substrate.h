@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <string>
@@ -85,7 +86,7 @@ class FakePods final : public Pods, public Hosts {
     ++lives_[node];
     return true;
   }
-  Result<int> may_go(const std::string&) override { return may; }
+  Result<int> may_go(const std::string&) override { return may.load(); }
   Result<void> await_gone(const std::string&, const std::string&, Deadline) override { return {}; }
   Result<std::vector<ContainerStatus>> containers(const std::string& node) override {
     return std::vector<ContainerStatus>{{sidecar_of(node), "", true}};
@@ -143,7 +144,7 @@ class FakePods final : public Pods, public Hosts {
   std::vector<std::string> came_back;
   FakeLinks host_links;
   bool spread = false;
-  int may = 1;
+  std::atomic<int> may = 1;
   bool effective = true;
   bool lax = false;  // lets go more than the budget does
 

@@ -32,7 +32,7 @@ class HostFault : public Fault {
       Result<void> outcome = done;
       hurt_.resize(i);
       if (const auto undone = undo(); !undone) outcome = std::move(outcome).context(undone.error().message());
-      return as_start_failure(std::move(outcome));
+      return outcome;
     }
     return {};
   }
@@ -144,7 +144,7 @@ class StopNode final : public HostFault {
         if (outcome) outcome = std::move(started);
       }
     }
-    return outcome;
+    return as_start_failure(std::move(outcome));
   }
 
   [[nodiscard]] std::vector<std::string> restarted() const override {

@@ -2,6 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "chaos/fake_substrate.h"
+#include "chaos/faults/start_failure.h"
+#include "harness/base/eventually.h"
 
 namespace chamber {
 namespace {
@@ -31,6 +33,31 @@ TEST_F(HostFaultTest, AKubernetesNodeThatIsStoppedComesBackWithItsPods) {
   const std::vector<std::string> both{"vault-0", "vault-1"};
   EXPECT_EQ(substrate_.fake_pods().came_back, both) << "not only the target";
   EXPECT_EQ(fault->restarted(), both);
+}
+
+TEST_F(HostFaultTest, APodThatDoesNotStartAfterItsNodeIsLeftToTheChecks) {
+  substrate_.never_starts = "vault-0";
+  const auto fault = make("stop_node");
+  ASSERT_TRUE(fault->apply());
+  const Result<void> undone = fault->undo();
+  ASSERT_FALSE(undone);
+  EXPECT_TRUE(is_start_failure(undone.error()));
+}
+
+TEST_F(HostFaultTest, ADrainRepeatsARefusedEviction) {
+  FakePods& pods = substrate_.fake_pods();
+  const auto drain = make("drain");
+  ASSERT_TRUE(drain->apply());
+  pods.may = 1;
+  ASSERT_TRUE(drain->prove({}));
+  ASSERT_TRUE(eventually({"the second eviction", Deadline::in(std::chrono::seconds(30))}, [&]() -> Result<void> {
+    if (pods.may == 0) return {};
+    return fail(ErrorKind::kUnavailable, "it was not requested");
+  }));
+  ASSERT_TRUE(drain->undo());
+  EXPECT_THAT(drain->restarted(), testing::ElementsAre("vault-0", "vault-1"));
+  EXPECT_TRUE(drain->findings().front().held);
+  EXPECT_THAT(drain->findings().front().seen, HasSubstr("vault-1 was evicted after"));
 }
 
 TEST_F(HostFaultTest, AKubernetesNodeThatGoesOnProvesNothing) {
@@ -64,6 +91,7 @@ TEST_F(HostLinkTest, AKubernetesNodeIsCutFromAllOthersAndItsPodsFromTheirs) {
   const auto proof = fault->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
   EXPECT_THAT(*proof, HasSubstr("host > control, control > host, host > host-2, host-2 > host"));
+  EXPECT_THAT(*proof, HasSubstr("; host has vault-0;"));
   EXPECT_THAT(*proof, HasSubstr("vault-0 to vault-1:8200 got through in 1.00ms before, and not within 250ms now"));
   ASSERT_TRUE(fault->undo());
   EXPECT_EQ(links_.active(), 0U);

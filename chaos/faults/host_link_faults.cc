@@ -47,6 +47,10 @@ class HostLinkFault final : public Fault {
       links.push_back(way.from + " > " + way.to);
     }
     std::string proof = fmt::format("{} packets lost between Kubernetes nodes: {}", lost, fmt::join(links, ", "));
+    for (const std::string& host : targets_) {
+      const std::vector<std::string> nodes = CHAMBER_TRY(hosts_.nodes_on(host));
+      proof += fmt::format("; {} has {}", host, fmt::join(nodes, ", "));
+    }
     if (!request_.link.drop) return proof;
     for (const PodWay& way : pod_ways_) {
       const auto tried = substrate_.links()->connect_time(way.from, way.to, way.port, Deadline::in(kCut));

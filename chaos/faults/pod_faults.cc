@@ -2,16 +2,19 @@
 
 #include <algorithm>
 #include <map>
+#include <thread>
 
 #include "chaos/faults/host_faults.h"
 #include "chaos/faults/host_link_faults.h"
 #include "chaos/faults/start_failure.h"
+#include "harness/base/eventually.h"
 
 namespace chamber {
 namespace {
 
-// The grace period, and what a busy machine takes to make a pod.
+// What a busy machine takes to make a pod. The substrate adds the old pod's grace period.
 constexpr Duration kSuccessor = std::chrono::seconds(60);
+constexpr Duration kEvictAgain = std::chrono::seconds(1);
 
 class PodFault : public Fault {
  public:
@@ -176,17 +179,32 @@ class Drain final : public Cordon {
       }
       proof += fmt::format("; {} {}", pod.node, pod.goes ? "evicted" : "refused by its PodDisruptionBudget");
     }
+    retries_ = std::jthread([this](const std::stop_token& ended) {
+      while (sleep_until(now() + kEvictAgain, ended)) evict_refused();
+    });
     return proof;
+  }
+
+  Result<void> undo() override {
+    retries_ = {};
+    return Cordon::undo();
   }
 
   [[nodiscard]] std::vector<Finding> findings() const override {
     std::vector<Finding> all_findings;
     for (const auto& [component, allowed] : may_go_) {
-      const auto went = std::count_if(all().begin(), all().end(), [&, name = component](const Gone& pod) {
-        return pod.goes && component_of(pod.node) == name;
-      });
+      int went = 0;
+      std::string later;
+      for (const Gone& pod : all()) {
+        if (component_of(pod.node) != component) continue;
+        if (const auto retry = retried_.find(pod.node); retry != retried_.end()) {
+          later += fmt::format("; {} {}", pod.node, retry->second);
+        } else if (pod.goes) {
+          ++went;
+        }
+      }
       all_findings.push_back({"a drain takes no more than the PodDisruptionBudget lets go", went <= allowed,
-                              fmt::format("of {} {} went, {} might", component, went, allowed)});
+                              fmt::format("of {} {} went, {} might{}", component, went, allowed, later)});
     }
     return all_findings;
   }
@@ -212,7 +230,26 @@ class Drain final : public Cordon {
     return {};
   }
 
-  std::map<std::string, int> may_go_;  // of each component, before
+  // As `kubectl drain` does. An operator protects its primary until it has moved the role.
+  void evict_refused() {
+    for (Gone& pod : all()) {
+      if (pod.goes) continue;
+      const Result<bool> evicted = evict_if_same(pod);
+      pod.goes = evicted.value_or(false);
+      if (pod.goes) retried_[pod.node] = "was evicted after " + human(now() - began_);
+      if (!evicted) retried_[pod.node] = "could not be evicted: " + evicted.error().message();
+    }
+  }
+
+  Result<bool> evict_if_same(const Gone& pod) {
+    if (CHAMBER_TRY(pods().uid(pod.node)) != pod.uid) return false;
+    return pods().evict(pod.node);
+  }
+
+  Instant began_ = now();
+  std::map<std::string, int> may_go_;           // of each component, before
+  std::map<std::string, std::string> retried_;  // what became of each pod that was refused at first
+  std::jthread retries_;                        // from the proof until undo(); meanwhile nothing else uses the members
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
@@ -293,9 +294,21 @@ class LosePower final : public ProcessFault {
 
 constexpr Duration kGrace = std::chrono::seconds(10);
 
+// A container's first process gets as long as the kubelet would give it.
+Result<Duration> grace_of(Substrate& substrate, const std::string& node) {
+  const NodeSpec* const spec = find_node(substrate, node);
+  if (spec == nullptr || !spec->found || !spec->processes.front().arguments.empty() || substrate.objects() == nullptr)
+    return kGrace;
+  const auto& [label, value] = spec->found->label;
+  const nlohmann::json pods = CHAMBER_TRY(
+      substrate.objects()->list({"v1", "Pod", spec->found->name_space}, label + "=" + value, Deadline::in(kGrace)));
+  if (pods.empty()) return kGrace;
+  return Duration(std::chrono::seconds(pods.front().value("/spec/terminationGracePeriodSeconds"_json_pointer, 30)));
+}
+
 // Of a process that was asked to end: it has its time.
-Result<void> await_end(Substrate& substrate, const std::string& node, const std::string& process) {
-  if (substrate.processes().wait_ended(node, process, Deadline::in(kGrace))) return {};
+Result<void> await_end(Substrate& substrate, const std::string& node, const std::string& process, Duration grace) {
+  if (substrate.processes().wait_ended(node, process, Deadline::in(grace))) return {};
   CHAMBER_CHECK(substrate.processes().signal(node, process, SIGKILL));
   return substrate.processes().wait_ended(node, process, Deadline::in(kGrace));
 }
@@ -310,10 +323,11 @@ class Restart final : public ProcessFault {
     CHAMBER_CHECK(remember_running());
     for (std::size_t i = 0; i < request().targets.size(); ++i) {
       const std::string& node = request().targets[i];
+      const Duration grace = CHAMBER_TRY(grace_of(substrate(), node));
       before_.push_back(substrate().processes().processes_in(node));
       for (const std::string& process : ran_before()[i])
         CHAMBER_CHECK(substrate().processes().signal(node, process, SIGTERM));
-      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate(), node, process));
+      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate(), node, process, grace));
       CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));  // what its processes left behind
       CHAMBER_CHECK(start_again(substrate(), node, ran_before()[i]));
     }
@@ -348,7 +362,7 @@ class Restart final : public ProcessFault {
 
 Result<void> end_process(Substrate& substrate, const std::string& node, const std::string& process) {
   CHAMBER_CHECK(substrate.processes().signal(node, process, SIGTERM));
-  return await_end(substrate, node, process);
+  return await_end(substrate, node, process, kGrace);
 }
 
 Result<std::unique_ptr<Fault>> make_process_fault(const FaultRequest& request, Substrate& substrate) {

@@ -25,8 +25,8 @@ std::vector<FaultSpec> pod_faults() {
        .doc = "Cordons the target's Kubernetes node, so that no pod is scheduled on it.",
        .requirements = {{Capability::kPods}}},
       {.name = "drain",
-       .doc =
-           "Cordons the target's Kubernetes node and evicts its pods, as far as their PodDisruptionBudgets let them.",
+       .doc = "Cordons the target's Kubernetes node and evicts its pods. An eviction that a PodDisruptionBudget "
+              "refuses is repeated until the fault ends.",
        .requirements = {{Capability::kPods}, {Capability::kStablePodNames}},
        .stops_service = true},
       {.name = "pause_node",
