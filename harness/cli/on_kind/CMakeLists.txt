@@ -1,6 +1,6 @@
 # Label "kind": they need Docker and the node image, which ci/test provides.
 add_executable(chamber_on_kind_itests cluster_changes_itest.cc kind_cells_itest.cc own_services_itest.cc
-  delivery_itest.cc gitops_itest.cc pod_faults_itest.cc rollouts_itest.cc team_components_itest.cc)
+  delivery_itest.cc gitops_itest.cc operator_faults_itest.cc pod_faults_itest.cc rollouts_itest.cc team_components_itest.cc)
 target_link_libraries(chamber_on_kind_itests PRIVATE chamber_cli GTest::gmock_main)
 target_compile_definitions(chamber_on_kind_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>"
   CHAMBER_TEST_SERVICE="$<TARGET_FILE:chamber_test_service>")

@@ -88,6 +88,37 @@ TEST(Controllers, CertManagerIsFoundWithItsAccount) {
   EXPECT_EQ(why_not_on(platform, delivery_scenario("certificate-renewed-after-outage")), "");
 }
 
+constexpr const char* kPgOperatorContainer =
+    "{name: manager, image: 'mirror/pg:1.27.1', args: [controller], env: [{name: OPERATOR_IMAGE_NAME, value: x}]}";
+
+TEST(Controllers, CloudNativePgsOperatorIsFoundUnderAnyName) {
+  const TeamPlatform platform =
+      platform_with(deployment_with("db", kPgOperatorContainer) +
+                    deployment_with("other", "{name: manager, image: x, args: [controller]}"));
+  ASSERT_EQ(platform.components.size(), 1U);
+  EXPECT_EQ(platform.components.front().component, "pgoperator");
+  EXPECT_EQ(platform.components.front().trait("image_tag"), "1.27.1");
+}
+
+TEST(Controllers, AnOperatorOnThePrimarysNodeGetsAWarning) {
+  for (const std::string host : {"worker-1", "worker-2"}) {
+    kubernetes::Forecast forecast{known_components().recognisers};
+    ASSERT_TRUE(forecast.add(deployment_with("db", kPgOperatorContainer), "tools"));
+    forecast.inventory.objects.front()["spec"]["nodeName"] = host;
+    ASSERT_TRUE(forecast.add(R"(
+{apiVersion: v1, kind: Pod, metadata: {name: main-1, labels: {cnpg.io/instanceRole: primary}}, spec: {nodeName: worker-1}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: main-2, labels: {cnpg.io/instanceRole: replica}}, spec: {nodeName: worker-2}}
+)",
+                             "db"));
+    const auto found = kubernetes::recognise(forecast.inventory, forecast.known, {});
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_THAT(found.front().clues, testing::Contains(testing::Field(&Clue::fact, testing::EndsWith("node " + host))));
+    const auto warnings = kubernetes::remarks_on(forecast.inventory, forecast.known, found);
+    EXPECT_EQ(std::ranges::count(warnings, "postgres downtime", &Clue::affects), host == "worker-1" ? 1 : 0);
+  }
+}
+
 TEST(Controllers, AnInjectorThatIgnoresFailuresGetsAWarning) {
   const std::string injector = deployment_with("injector", kInjectorContainer);
   EXPECT_THAT(platform_with(injector + injector_webhook("Fail")).remarks, testing::IsEmpty());
