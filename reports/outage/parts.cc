@@ -92,7 +92,7 @@ class OutageWalk {
       return logged_milestones(run_, step.logs, node, at_s_ - kOrderSlackS, ready.at_s);
     };
     const std::vector<Milestone> started = logged(steps.started, ready.node);
-    const std::vector<Milestone> detected = logged(steps.detected, ready.node);
+    const std::vector<Milestone> detected = logged(steps.detected, steps.detected.on_any_node ? "" : ready.node);
     if (!started.empty()) {
       if (!has_waited) add(OutagePhase::kDetection, started.front(), steps.started);
       add(OutagePhase::kRestart, detected.empty() ? ready : detected.back(), {});

@@ -98,6 +98,17 @@ TEST_F(OutagePartsTest, AFailoverHasFourPartsAndNamesTheSettingThatWasInEffect) 
   EXPECT_THAT(parts_advice(parts_), testing::HasSubstr("Patroni's ttl"));
 }
 
+TEST_F(OutagePartsTest, AnOperatorsFailoverHasItsOwnStepsAndSettings) {
+  record_.engines = {{"postgres", "postgresql", "15.18", "cloudnative-pg/cloudnative-pg", {}}};
+  fault("stop_node postgres-0", 4, 58);
+  line(44, "pgoperator-0", "Current primary isn't healthy, initiating a failover");
+  line(50, "postgres-1", kReady);
+  role(50.5, "postgres.primary", "postgres-1");
+  EXPECT_THAT(split("rows", 4, 50), "detection 40, election 6");
+  EXPECT_THAT(parts_advice(parts_), testing::HasSubstr("failoverDelay"));
+  EXPECT_THAT(parts_advice(parts_), testing::Not(testing::ContainsRegex("Patroni|ttl")));
+}
+
 TEST_F(OutagePartsTest, OnlyADependentServiceIsBlamedForALongTail) {
   promote(12, "postgres-1");
   fault("delay identity-0", 30, 35);

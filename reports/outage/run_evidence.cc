@@ -86,7 +86,7 @@ std::vector<std::string> RunEvidence::components_of(const language::LoadEntry& l
 }
 
 RunEvidence::Setting RunEvidence::setting_of(const FailoverStep& step) const {
-  if (!is_built_in) return {step.elsewhere, ""};
+  if (!is_built_in || step.setting.empty()) return {step.elsewhere, ""};
   Setting found{step.setting, ""};
   for (const language::ResolvedComponent& component : plan.stack.components) {
     const std::string prefix = "stack." + component.name + ".";
@@ -116,8 +116,11 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   const RunRecord record = CHAMBER_TRY(run_record_from_json(saved));
   run.is_built_in = !record.platform && record.substrate != "attached";
   run.budgets_s = saved_budget_values(folder);
-  for (const language::ResolvedComponent& component : run.plan.stack.components)
-    run.failovers[component.name] = CHAMBER_TRY(failover_steps_of(component.name));
+  for (const language::ResolvedComponent& component : run.plan.stack.components) {
+    const auto engine = std::ranges::find(record.engines, component.name, &RunRecord::Engine::component);
+    run.failovers[component.name] =
+        CHAMBER_TRY(failover_steps_of(component.name, engine == record.engines.end() ? "" : engine->source));
+  }
   for (const Event& event : history.events) add_evidence_of(event, seconds(event.at - history.origin), run);
 
   const double until_s = seconds(history.complete_until - history.origin);
