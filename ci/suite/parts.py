@@ -53,7 +53,7 @@ FAMILIES = {
 }
 
 # These need releases that no package registry has. They have their own parts, which are not run without internet access.
-NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded")
+NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded", "defects/database-clock-set-back")
 
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
 KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
@@ -136,7 +136,7 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
             chosen = tuple(case for case in cases if case.scenario in share_of(names, share))
             yield Part(name, f"{len(chosen)} runs of the scenarios in {', '.join(families)}",
                        (*WITH_SERVERS, *COMPILED_SERVERS.get(f"{substrate}-{group}", ()), *cluster), chosen)
-    yield Part(f"{substrate}-downloads", "upgrades of ZITADEL and MinIO, which need internet access",
+    yield Part(f"{substrate}-downloads", "scenarios with releases of ZITADEL and MinIO, which need internet access",
                (needs.INTERNET, *WITH_SERVERS, *cluster), tuple(case for case in cases if case.scenario in NEED_DOWNLOADS))
 
 
@@ -176,6 +176,7 @@ def kubernetes_parts() -> Iterator[Part]:
                (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 15),))
     yield Part("kind-controllers", "External Secrets, Flux and the ingress", (*WITH_SERVERS, CONTROLLERS, CLUSTER),
                (tests(r"^(SecretDelivery|FluxAtNight|IngressAtNight)\.", 4),))
+    yield Part("kind-operator", "faults on CloudNativePG", WITH_CLUSTER, (tests(r"^OperatorFaults\.", 2),))
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
     yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
     yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,
