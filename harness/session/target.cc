@@ -10,9 +10,21 @@
 #include "harness/session/platform/team_services.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
+#include "harness/session/platform/built_in_operator.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
+namespace {
+
+std::string why_not_with_operator(const language::Plan& plan) {
+  const auto stack = language::cell_stack(plan);
+  const auto built_in = stack ? BuiltInOperator::of(*stack) : std::nullopt;
+  if (!built_in) return "";
+  const auto foreseen = built_in->foresee();
+  return foreseen ? why_not_on(*foreseen, plan) : foreseen.error().message();
+}
+
+}  // namespace
 
 const SubstrateDriver& driver_of(std::string_view substrate) {
   static const std::map<std::string, SubstrateDriver, std::less<>> kDrivers{{kLocal, local_driver()},
@@ -77,6 +89,7 @@ Result<void> Target::require_possible(const language::Plan& plan) const {
 
 Result<std::string> Target::why_not_on_platform(const language::Plan& plan) const {
   if (is_attached_) return why_not_attached(*CHAMBER_TRY(attached()), plan, PlanTimes::kAsWritten);
+  if (!substrate_->has(Capability::kPlatformFile)) return why_not_with_operator(plan);
   if (!platform_) return std::string();
   CHAMBER_CHECK(require_platform());
   if (const auto stack = language::cell_stack(plan); stack && foreseen_->whole)
@@ -86,6 +99,7 @@ Result<std::string> Target::why_not_on_platform(const language::Plan& plan) cons
 
 Stack Target::to_supply(const Stack& asked) const {
   Stack stack = settled(definitions(), asked, substrate_->has(Capability::kPods));
+  if (const auto built_in = BuiltInOperator::of(stack)) stack = built_in->to_supply(platform_.has_value());
   if (!require_platform() || !foreseen_) return stack;  // start_cell() reports the error
   for (const FoundComponent& found : foreseen_->components) {
     if (found.is_controller && takes_place(definitions(), found, stack))
@@ -115,6 +129,8 @@ Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, 
                 "{} is an attach file, and this needs a cell; use it with run, chaos, matrix or doctor", on_);
   }
   CHAMBER_CHECK(require_platform());
+  if (const auto built_in = BuiltInOperator::of(stack); built_in && !substrate_->has(Capability::kPods))
+    return fail(ErrorKind::kInput, "{} needs Kubernetes; use --on kind", built_in->platform().file.string());
   CHAMBER_CHECK(require_machine(stack, given));
   return driver_->start(request, to_supply(stack), platform_, on_event);
 }

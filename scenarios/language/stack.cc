@@ -136,6 +136,14 @@ std::vector<std::string> needs_of(const ComponentSpec& spec, const StackEntry& e
   return needs;
 }
 
+std::vector<std::string> replaced_by_operator(const ComponentSpec& spec, const StackEntry& entry) {
+  const auto written = entry.components.find(spec.name);
+  if (!spec.operator_choice || written == entry.components.end()) return {};
+  const auto* const setting = written->second.settings.find(spec.operator_choice->setting);
+  if (setting == nullptr || to_text(setting->value) != spec.operator_choice->value) return {};
+  return spec.operator_choice->replaces;
+}
+
 // The counts of all components that are brought up, by name.
 std::map<std::string, Located<std::int64_t>> resolve_counts(const StackEntry& entry, const Vocabulary& vocabulary) {
   std::map<std::string, Located<std::int64_t>> counts;
@@ -194,7 +202,10 @@ Shape<StackEntry> stack_shape(const Vocabulary& vocabulary) {
 }
 
 ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabulary, Mistakes& mistakes) {
-  const auto counts = resolve_counts(entry, vocabulary);
+  auto counts = resolve_counts(entry, vocabulary);
+  for (const ComponentSpec& spec : vocabulary.components) {
+    for (const std::string& name : replaced_by_operator(spec, entry)) counts.erase(name);
+  }
   ResolvedStack stack;
   if (entry.kubernetes) {
     stack.kubernetes_nodes = entry.kubernetes->nodes;

@@ -49,6 +49,14 @@ struct ReplacedOnPods {
   std::string why;  // completes "the fault X is of COMPONENT, and "
 };
 
+// A value of a setting with which a Kubernetes operator runs the component.
+struct OperatorChoice {
+  std::string setting;
+  std::string value;                  // also the operator's name in the catalogue of servers
+  std::vector<std::string> replaces;  // components that the stack then leaves out
+  std::vector<std::string> provides;  // components that come from the operator if the stack has them
+};
+
 struct ComponentSpec {
   std::string name;
   std::string doc;
@@ -68,6 +76,7 @@ struct ComponentSpec {
   std::vector<Requirement> requirements = {};
   std::vector<ConditionalRequirement> requires_when = {};
   std::optional<ReplacedOnPods> replaced_on_pods = {};
+  std::optional<OperatorChoice> operator_choice = {};
   std::vector<std::string> servers = {};           // that `known_defects` can name
   std::vector<std::string> version_settings = {};  // settings that give the version of the server of the same name
   std::string upgraded_server = {};                // the server that the fault `upgrade` replaces; empty: none

@@ -22,6 +22,14 @@ bool includes(const std::string& target, std::string_view component) {
                              [&](const std::string& member) { return component_named_by(member) == component; });
 }
 
+bool comes_from_operator(const std::string& component, const Plan& plan, const Vocabulary& vocabulary) {
+  return std::ranges::any_of(vocabulary.components, [&](const ComponentSpec& spec) {
+    const auto& choice = spec.operator_choice;
+    return choice && std::ranges::count(choice->provides, component) > 0 &&
+           setting_of(plan, spec.name, choice->setting) == choice->value;
+  });
+}
+
 std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary& vocabulary) {
   std::vector<PlanRequirement> all;
   // A stored plan may have a word that the vocabulary lacks. The runner reports that.
@@ -35,7 +43,7 @@ std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary&
     }
   };
   for (const ComponentSpec& spec : vocabulary.components) {
-    if (plan.stack.nodes(spec.name) == 0) continue;
+    if (plan.stack.nodes(spec.name) == 0 || comes_from_operator(spec.name, plan, vocabulary)) continue;
     add(&spec, "", spec.name);
     for (const ConditionalRequirement& rule : spec.requires_when) {
       if (setting_of(plan, spec.name, rule.setting) == rule.value)

@@ -21,6 +21,7 @@
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
+#include "harness/session/platform/built_in_operator.h"
 #include "harness/session/wire_format.h"
 
 namespace chamber {
@@ -154,6 +155,13 @@ class KindCell final : public OwnedCell {
     return {};
   }
 
+  Result<void> install(const BuiltInOperator& built_in, const kind::InstallPlan& plan, const Stack& stack,
+                       const CellEvent& on_event) {
+    CHAMBER_CHECK(install(built_in.platform(), plan, stack, on_event));
+    built_in.claim(*platform_, images_);
+    return {};
+  }
+
   Result<json> open(const Stack& asked, const std::map<std::string, fs::path>&) override {
     Stack stack = asked;
     stack.kubernetes_nodes = nodes_;
@@ -278,6 +286,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
             {"text", fmt::format("Kubernetes {} from {}", images.kubernetes, images.node_image)}});
   std::optional<kind::InstallPlan> plan;
   if (platform) plan = CHAMBER_TRY(plan_installation(*platform, request.change, images.kubectl.parent_path()));
+  const auto built_in = platform ? std::nullopt : BuiltInOperator::of(stack);
+  if (built_in) plan = CHAMBER_TRY(built_in->install_plan(images));
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));
   auto [ours, theirs] = CHAMBER_TRY(Channel::pair());
@@ -291,8 +301,9 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   auto cell =
       std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
-                             platform.has_value(), own_images, on_event));
+                             plan.has_value(), own_images, on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, stack, on_event));
+  if (built_in) CHAMBER_CHECK(cell->install(*built_in, *plan, stack, on_event));
   if (request.change != nullptr) CHAMBER_CHECK(cell->take_change(*request.change, on_event));
   return cell;
 }

@@ -1,0 +1,74 @@
+#include "harness/session/platform/built_in_operator.h"
+
+#include "fixtures/kubernetes/discovery/charts.h"
+#include "fixtures/kubernetes/discovery/forecast.h"
+#include "fixtures/kubernetes/sources/render/files.h"
+#include "fixtures/registry/registry.h"
+#include "fixtures/servers/locate.h"
+
+namespace chamber {
+
+std::optional<BuiltInOperator> BuiltInOperator::of(const Stack& stack) {
+  const Definition* const definition = operated_component(definitions(), stack);
+  if (definition == nullptr) return std::nullopt;
+  return BuiltInOperator(*definition, *definition->spec.operator_choice, stack);
+}
+
+kubernetes::PlatformFile BuiltInOperator::platform() const {
+  kubernetes::PlatformFile made;
+  made.file = "the built-in " + choice_.value;
+  made.kubernetes_nodes = stack_.kubernetes_nodes;
+  for (const auto& [name, instance] : stack_.instances) made.built_in.push_back(name);
+  return made;
+}
+
+Result<TeamPlatform> BuiltInOperator::foresee() const {
+  kubernetes::Forecast forecast{known_components().recognisers};
+  const auto resources = CHAMBER_TRY(definition_->operator_resources(stack_, choice_.value));
+  CHAMBER_CHECK(forecast.add_objects(resources, ""));
+  return kubernetes::rendering::guarded([&]() -> Result<TeamPlatform> {
+    TeamPlatform foreseen;
+    foreseen.components = kubernetes::recognise(forecast.inventory, forecast.known);
+    foreseen.is_built_in = true;
+    return foreseen;
+  });
+}
+
+Result<kind::InstallPlan> BuiltInOperator::install_plan(const kind::ImageCatalogue& images) const {
+  const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
+  const auto server = CHAMBER_TRY(servers::locate(catalogue, choice_.value, servers::Surroundings::of_process()));
+  const std::string& image = images.servers.at(choice_.value).image;
+  kind::InstallPlan plan;
+  const auto add = [&](const std::string& about, std::vector<kubernetes::Manifest> manifests) {
+    kubernetes::RenderedSource& source = plan.preparation.sources.emplace_back();
+    source.about = about;
+    if (!manifests.empty()) source.name_space = kubernetes::space_of(manifests.front().object);
+    source.manifests = std::move(manifests);
+    source.has_own_installer = false;
+  };
+  add(choice_.value, CHAMBER_TRY(definition_->operator_manifests(server, image)));
+  add(definition_->spec.name, CHAMBER_TRY(definition_->operator_resources(stack_, image)));
+  return plan;
+}
+
+void BuiltInOperator::claim(TeamPlatform& found, const kind::ImageCatalogue& images) const {
+  found.is_built_in = true;
+  found.remarks.clear();  // they advise changes to a team's manifests
+  const kind::ServerImage& server = images.servers.at(choice_.value);
+  for (FoundComponent& component : found.components) {
+    if (component.component != definition_->spec.name) continue;
+    component.clues.push_back({fmt::format("{} {}", choice_.value, server.version), server.source});
+    component.traits["operator_version"] = server.version;
+  }
+}
+
+Stack BuiltInOperator::to_supply(bool has_platform_file) const {
+  Stack stack = stack_;
+  for (auto& [name, instance] : stack.instances) {
+    if (std::ranges::count(choice_.provides, name) > 0 || (has_platform_file && name == definition_->spec.name))
+      instance.servers.clear();
+  }
+  return stack;
+}
+
+}  // namespace chamber
