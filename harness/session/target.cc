@@ -5,12 +5,12 @@
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/drivers/driver.h"
 #include "harness/session/machine_limits.h"
+#include "harness/session/platform/built_in_operator.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_services.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
-#include "harness/session/platform/built_in_operator.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {

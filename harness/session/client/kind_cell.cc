@@ -17,11 +17,11 @@
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
+#include "harness/session/platform/built_in_operator.h"
 #include "harness/session/platform/find_platform.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
-#include "harness/session/platform/built_in_operator.h"
 #include "harness/session/wire_format.h"
 
 namespace chamber {
@@ -139,7 +139,7 @@ class KindCell final : public OwnedCell {
     const Fd file = CHAMBER_TRY(kind::to_memory_file(plan));
     json images = CHAMBER_TRY(keep({{"do", "install"}}, on_event, {file.get()}));
     const Instant since = now();
-    on_event(stage("your pods", "started", Duration{}));
+    on_event(stage("pods", "started", Duration{}));
     // An operator creates its pods only now, with images that no source may have named.
     const auto bring_images = [&]() -> Result<std::vector<std::string>> {
       images = CHAMBER_TRY(keep({{"do", "images"}}, on_event));
@@ -151,7 +151,7 @@ class KindCell final : public OwnedCell {
                   images.value("images_not_loaded", ""));
     }
     platform_ = *std::move(found);
-    on_event(stage("your pods", "done", now() - since));
+    on_event(stage("pods", "done", now() - since));
     return {};
   }
 

@@ -3,6 +3,7 @@
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/sources/render/files.h"
+#include "fixtures/platform/adopted_controller.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/locate.h"
 
@@ -54,11 +55,13 @@ Result<kind::InstallPlan> BuiltInOperator::install_plan(const kind::ImageCatalog
 void BuiltInOperator::claim(TeamPlatform& found, const kind::ImageCatalogue& images) const {
   found.is_built_in = true;
   found.remarks.clear();  // they advise changes to a team's manifests
-  const kind::ServerImage& server = images.servers.at(choice_.value);
   for (FoundComponent& component : found.components) {
-    if (component.component != definition_->spec.name) continue;
-    component.clues.push_back({fmt::format("{} {}", choice_.value, server.version), server.source});
-    component.traits["operator_version"] = server.version;
+    if (std::ranges::count(choice_.provides, component.component) == 0) continue;
+    // The tag of the one image is not the version of each server in it.
+    const auto own = images.servers.find(find_definition(definitions(), component.component)->spec.engines.at(0).name);
+    if (own == images.servers.end()) continue;
+    component.traits[kImageTagTrait] = own->second.version;
+    component.clues.push_back({fmt::format("{} {}", own->first, own->second.version), own->second.source});
   }
 }
 

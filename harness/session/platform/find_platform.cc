@@ -76,7 +76,8 @@ void drop_unneeded_controllers(const Stack& stack, const kubernetes::Inventory& 
   const bool more_will_come = !kubernetes::all_pods_exist(inventory);
   std::erase_if(components, [&](const FoundComponent& one) {
     if (!has_servers) return more_will_come;
-    return one.is_controller && stack.nodes(one.component) == 0 && !one.missing.empty();
+    const bool is_optional = one.is_controller || find_definition(definitions(), one.component)->adoption->is_accessory;
+    return is_optional && stack.nodes(one.component) == 0 && !one.missing.empty();
   });
 }
 
@@ -91,8 +92,9 @@ bool has_operator_resources(const kubernetes::Preparation& preparation) {
 
 bool awaits_login(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
   return std::ranges::any_of(components, [&](const FoundComponent& component) {
-    const bool is_service = find_definition(definitions(), component.component)->spec.declaration.has_value();
-    return !is_service && !component.is_controller && component.login.secret.empty() &&
+    const Definition& definition = *find_definition(definitions(), component.component);
+    return !definition.spec.declaration && !definition.adoption->is_accessory && !component.is_controller &&
+           component.login.secret.empty() &&
            kubernetes::job_may_create_secret(inventory, component.pods.front().name_space);
   });
 }
