@@ -75,7 +75,7 @@ const Shape<FoundComponent>& found_shape() {
           .required("login", &F::login, login_shape(), "")
           .required("tls", &F::tls, tls_shape(), "")
           .required("issuer", &F::issuer, any_text(), "")
-          .required("has_patroni", &F::has_patroni, document::flag(), "")
+          .optional("manager", &F::manager, any_text(), "")
           .required("serves_identity", &F::serves_identity, document::flag(), "")
           .optional("is_controller", &F::is_controller, document::flag(), "")
           .required("failover_s", &F::failover_s, document::amount(), "")

@@ -53,9 +53,9 @@ struct FoundComponent {
   FoundLogin login;
   FoundTls tls;
   std::string issuer;            // of identity: "https://login.example:8443"
-  bool has_patroni = false;      // of postgres
+  std::string manager;           // the cluster manager that chooses its primary; empty: none
   bool serves_identity = false;  // of postgres: it is the database of the team's identity server
-  double failover_s = 0;         // of postgres without Patroni: the hint `failover`; 0: not given
+  double failover_s = 0;         // of postgres: the hint `failover`; 0: not given
   bool replaces_ours = false;    // it can replace the built-in component
   std::string why_untested;      // if it cannot: the reason, and what to do
   bool is_controller = false;    // see Chart::is_controller; `process` is then the name of its container

@@ -25,6 +25,7 @@
 #include "harness/session/typed.h"
 #include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/runner/chaos_plan.h"
 #include "scenarios/words/words.h"
@@ -164,6 +165,15 @@ void limit_to_attached(const AttachedPlatform& platform, ChaosPlanRequest& reque
   };
 }
 
+// A schedule that fits the platform is kept, because released seeds must keep their faults.
+Result<ChaosPlan> draw_for(const Target& target, ChaosPlanRequest request) {
+  ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
+  request.lacks = CHAMBER_TRY(target.lacks(made.plan));
+  const auto is_hit = [&](const std::string& name) { return !language::fault_of(made.plan, name).empty(); };
+  if (std::ranges::none_of(request.lacks, is_hit)) return made;
+  return make_chaos_plan(request, language::standard_vocabulary());
+}
+
 Result<int> chaos(const ChaosOptions& options) {
   const Target target = CHAMBER_TRY(Target::parse(options.on));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
@@ -180,7 +190,7 @@ Result<int> chaos(const ChaosOptions& options) {
     limit_to_attached(*CHAMBER_TRY(target.attached()), request);
     shrink_for = Duration::zero();  // it would repeat the harm
   }
-  ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
+  ChaosPlan made = CHAMBER_TRY(draw_for(target, request));
   const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, target.machine()));
   report_omitted(omitted);
   if (options.plan_only) {

@@ -97,6 +97,17 @@ Result<std::string> Target::why_not_on_platform(const language::Plan& plan) cons
   return why_not_on(*foreseen_, plan);
 }
 
+Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const {
+  CHAMBER_CHECK(require_platform());
+  const TeamPlatform team = is_attached_ ? CHAMBER_TRY(attached())->team() : foreseen_.value_or(TeamPlatform());
+  std::vector<std::string> names;
+  for (const FoundComponent* const found : tested_by(team, plan)) {
+    const auto lacks_of = find_definition(definitions(), found->component)->adoption->lacks;
+    if (lacks_of != nullptr) std::ranges::copy(lacks_of(*found), std::back_inserter(names));
+  }
+  return names;
+}
+
 Stack Target::to_supply(const Stack& asked) const {
   Stack stack = settled(definitions(), asked, substrate_->has(Capability::kPods));
   if (const auto built_in = BuiltInOperator::of(stack)) stack = built_in->to_supply(platform_.has_value());

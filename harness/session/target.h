@@ -42,6 +42,8 @@ class Target {
   Result<void> require_possible(const language::Plan& plan) const;
   // The part of that which depends on the platform's files alone; empty when it can run the plan, or there is none.
   [[nodiscard]] Result<std::string> why_not_on_platform(const language::Plan& plan) const;
+  // The components, roles and actions of the plan's stack that the platform does not have.
+  [[nodiscard]] Result<std::vector<std::string>> lacks(const language::Plan& plan) const;
   // What this machine lacks for the stack, with what to do: servers; for kind Docker, images, memory, disk.
   Result<void> require_machine(const Stack& stack, const GivenServers& given) const;
   // Checks the machine and starts a cell.

@@ -70,6 +70,13 @@ void keep_allowed(const ChaosPlanRequest& request, std::vector<ChaosComponent>& 
   });
 }
 
+void remove_lacking(const std::vector<std::string>& lacks, std::vector<ChaosComponent>& components) {
+  for (const std::string& name : lacks) {
+    std::erase_if(components, [&](const ChaosComponent& component) { return component.name == name; });
+    for (ChaosComponent& component : components) std::erase(component.roles, name);
+  }
+}
+
 // As the list would stand in a scenario, a line for each: finding where a value stands takes time with the line's
 // length.
 std::string to_yaml(const std::vector<DrawnFault>& faults) {
@@ -118,6 +125,7 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
                       .profile = request.profile,
                       .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
   std::vector<FaultKind> kinds = fault_kinds_on(*substrate, vocabulary);
+  remove_lacking(request.lacks, wanted.components);
   if (request.allows) keep_allowed(request, wanted.components, kinds);
   const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, kinds));
   asked.overrides.push_back("faults=" + to_yaml(schedule.faults));

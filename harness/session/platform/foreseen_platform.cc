@@ -38,6 +38,8 @@ void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints&
     for (const std::string& lack : component.missing) {
       remarks.push_back({"unless something creates it later: " + lack, component.clues.front().seen_in});
     }
+    const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
+    if (compare_speed != nullptr) compare_speed(component);
     add_origins(component.clues, forecast);
     for (FoundPod& pod : component.pods) {
       if (pod.label.first.empty()) pod.label = {kGivenLabel, pod.name};
