@@ -58,6 +58,7 @@ NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgrad
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
 KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
 CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
+OPERATOR = needs.servers("cloudnative-pg pgbouncer")
 # Servers that may have to be compiled, by substrate and family. As needs, they do not count toward the time limit.
 DEPLOYMENT_SERVERS = needs.servers("vault@1.21.0 vault@1.21.1 opentofu")
 MONITORING_SERVERS = needs.servers("mailpit prometheus alertmanager blackbox-exporter")
@@ -66,6 +67,8 @@ TRACK_RECORD_SERVERS = needs.servers(
     "patroni@3.0.3 patroni@3.0.4 patroni@3.1.0 patroni@3.1.1 vault@2.0.1 minio@RELEASE.2025-01-20T14-49-07Z")
 COMPILED_SERVERS = {
     "local-seal": (KMS,),
+    "kind-failover": (OPERATOR,),
+    "kind-defects": (OPERATOR,),
     "kind-seal": (KMS,),
     "local-latency": (MONITORING_SERVERS,),
     "kind-latency": (MONITORING_SERVERS,),
@@ -88,6 +91,7 @@ class Part:
 WITH_BUILD = (PACKAGES, BUILD)
 WITH_SERVERS = (*WITH_BUILD, SERVERS)
 WITH_CLUSTER = (*WITH_SERVERS, CLUSTER)
+WITH_OPERATOR = (*WITH_SERVERS, OPERATOR, CLUSTER)
 
 
 def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
@@ -176,7 +180,10 @@ def kubernetes_parts() -> Iterator[Part]:
                (tests(r"^(TestClusterChanges|TeamComponents|OwnServices|PodFaults)\.", 15),))
     yield Part("kind-controllers", "External Secrets, Flux and the ingress", (*WITH_SERVERS, CONTROLLERS, CLUSTER),
                (tests(r"^(SecretDelivery|FluxAtNight|IngressAtNight)\.", 4),))
-    yield Part("kind-operator", "faults on CloudNativePG", WITH_CLUSTER, (tests(r"^OperatorFaults\.", 2),))
+    yield Part("kind-operator", "faults on CloudNativePG", WITH_OPERATOR, (tests(r"^OperatorFaults\.", 2),))
+    yield Part("kind-cloudnative-pg", "the built-in CloudNativePG", WITH_OPERATOR, (Matrix("cloudnative-pg"),))
+    yield Part("kind-cloudnative-pg-own", "CloudNativePG from an image, and on a team's manifests", WITH_OPERATOR,
+               (Command("python3 harness/cli/on_kind/cloudnative_pg_itest.py", files=r"on_kind/cloudnative_pg_itest\.py$"),))
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
     yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
     yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,

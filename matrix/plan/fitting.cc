@@ -1,5 +1,6 @@
 #include "matrix/plan/fitting.h"
 
+#include "fixtures/registry/registry.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 
@@ -68,6 +69,8 @@ Result<Fitted> Fitter::fitted(const std::string& environment, const std::string&
   }
   if (const auto stack = language::cell_stack(*plan); !stack) {
     fitted.cannot = without_place(stack.error().message());
+  } else {
+    fitted.has_operator = operated_component(definitions(), *stack) != nullptr;
   }
   for (const SubstrateLimits& substrate : substrates()) {
     std::string why = language::why_not_on(substrate, *plan, sources_.vocabulary);

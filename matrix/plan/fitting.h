@@ -24,6 +24,7 @@ struct Fitted {
   double bring_up_s = 0;  // the part of it until the stack is ready
   double load_s = 0;      // and that under load
   double limit_s = 0;
+  bool has_operator = false;  // its times are stretched when the cell is up, as for a platform file
 };
 
 // "x.yaml:6:12: what" without the place: the reasons of many cases are to be one. Only the first of them.

@@ -322,7 +322,7 @@ class Planner {
       test.estimate.seconds += kKindSeconds;
       test.estimate.memory_mib += kKindMemoryMib;
       test.limit_s += kKindLimitSeconds;
-      if (names_platform(value)) test.limit_s += kMostStretch * fitted.load_s;
+      if (names_platform(value) || fitted.has_operator) test.limit_s += kMostStretch * fitted.load_s;
     }
     if (name == "phase" && value != kComplete) {
       test.arguments.insert(test.arguments.end(), {"--until", value});
