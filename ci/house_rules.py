@@ -34,6 +34,12 @@ LINE_RULES = [
     (r"[ \t]+$", "", "no blanks at the end of a line"),
 ]
 PRINTING_ALLOWED = re.compile(r"^harness/(cli|session)/|_bench\.cc$|_test\.cc$|_itest\.cc$|in_cell")
+# Pattern, the files that may have it besides tests, and what to say. Mailpit and Prometheus have such paths too.
+KUBERNETES_RULES = [
+    (r'"/apis?/', r"fixtures/(kubernetes/api/|components/(mail|metrics)/|substrates/attach/stop_query\.cc)",
+     "name the object, and leave its path to harness/cell/parts/objects.h"),
+    (r'status/conditions|"conditions"', r"fixtures/kubernetes/api/fields\.cc", "read a condition with fields::condition()"),
+]
 # In pages: [text](target); a path from the root, wherever it stands; a file of ours by its name alone, in backticks.
 LINK = re.compile(r"\]\(([^()\s]+)\)")
 CITED_PATH = re.compile(r"(?<![\w./~-])(?:\.ci|chaos|ci|fixtures|harness|matrix|reports|scenarios)/[\w.*/-]*[\w*/]")
@@ -50,6 +56,16 @@ def is_text(path: pathlib.Path) -> bool:
     return path.suffix in (*CODE, ".py", ".sh", ".cmake", ".yaml", ".md", ".txt") or path.parent.name == "ci"
 
 
+def bypassed_kubernetes_layer(path: pathlib.Path, line: str) -> str | None:
+    for pattern, allowed, advice in KUBERNETES_RULES:
+        if re.search(pattern, line) and not re.match(allowed, str(path)) and not layers.TEST_FILE.search(str(path)):
+            return advice
+    return None
+
+
+CPP_RULES = (layers.wrong_include, component_names.wrong_name, bypassed_kubernetes_layer)
+
+
 def mistakes_in(path: pathlib.Path) -> collections.abc.Iterator[str]:
     if VAGUE_NAMES.search(str(path)):
         yield f"{path}: a name that says what it is for, not that it helps"
@@ -61,7 +77,7 @@ def mistakes_in(path: pathlib.Path) -> collections.abc.Iterator[str]:
     for number, line in enumerate(lines, 1):
         if "house:" in line:
             continue
-        for rule in (layers.wrong_include, component_names.wrong_name) if path.suffix in (".cc", ".h") else ():
+        for rule in CPP_RULES if path.suffix in (".cc", ".h") else ():
             if mistake := rule(path, line):
                 yield f"{path}:{number}: {mistake}"
         for cited in missing_files(comment[1]) if path.suffix in CODE and (comment := COMMENT.search(line)) else ():

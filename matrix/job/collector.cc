@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fstream>
 
-#include "fixtures/kubernetes/api/kubectl.h"
+#include "fixtures/kubernetes/api/fields.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/mistakes.h"
 #include "harness/document/quantity.h"
@@ -32,15 +32,15 @@ std::filesystem::path Collector::journal_of(int shard) const {
 }
 
 std::optional<ShardPod> Collector::pod_of_job(const nlohmann::json& pod, const std::string& job_uid) const {
-  const auto& owners = kubernetes::member_at(pod, "/metadata/ownerReferences");
+  const auto& owners = kubernetes::fields::at(pod, "/metadata/ownerReferences");
   const bool is_ours = std::ranges::any_of(owners, [&](const nlohmann::json& owner) {
-    return kubernetes::string_at(owner, "/uid") == job_uid && kubernetes::member_at(owner, "/controller") == true;
+    return kubernetes::fields::text(owner, "/uid") == job_uid && kubernetes::fields::at(owner, "/controller") == true;
   });
-  const auto index = document::parse_unsigned(
-      kubernetes::string_at(pod, "/metadata/annotations/batch.kubernetes.io~1job-completion-index"));
+  const auto index =
+      document::parse_unsigned(kubernetes::fields::annotation(pod, "batch.kubernetes.io/job-completion-index"));
   if (!is_ours || !index || *index >= shards_.size()) return std::nullopt;
-  return ShardPod{static_cast<int>(*index) + 1, kubernetes::string_at(pod, "/metadata/name"),
-                  kubernetes::string_at(pod, "/metadata/uid")};
+  return ShardPod{static_cast<int>(*index) + 1, kubernetes::fields::text(pod, "/metadata/name"),
+                  kubernetes::fields::text(pod, "/metadata/uid")};
 }
 
 bool Collector::admit(const ShardPod& pod) {
@@ -113,7 +113,7 @@ Result<void> Collector::take_entry(Shard& shard, const Frame& entry) {
     watcher_.began(*test->second, history.begun);
     return {};
   }
-  Result<Attempt> attempt = attempt_from_json(kubernetes::member_at(entry.head, "/attempt"), "the journal");
+  Result<Attempt> attempt = attempt_from_json(kubernetes::fields::at(entry.head, "/attempt"), "the journal");
   if (!attempt) return fail(ErrorKind::kSystem, "{}", attempt.error().message());
   if (history.cut_short == 0 || attempt->folder != fmt::format("cells/{}/{}", id, history.begun)) {
     return fail(ErrorKind::kSystem, "the attempt in {} never began", document::quote(attempt->folder));
@@ -139,7 +139,7 @@ Result<void> Collector::take_file(int number, const Frame& frame) const {
   }
   Frame piece = frame;
   piece.head.erase("executable");
-  return store_piece(folder_of(number), piece);
+  return kubernetes::store_piece(folder_of(number), piece);
 }
 
 Result<void> Collector::take_result(int number) {

@@ -8,11 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "matrix/job/frames.h"
+#include "fixtures/kubernetes/job/frames.h"
 #include "matrix/run/journal.h"
 #include "matrix/run/run.h"
 
 namespace chamber::matrix {
+
+using kubernetes::Frame;
+using kubernetes::FrameLink;
 
 // Its calls come from several threads, one at a time.
 class JobWatcher : public Watcher {

@@ -192,18 +192,20 @@ TEST(JobRefusals, AMissingNamespace) {
 
 TEST(JobRefusals, AnOldClusterGetsItsJobDeleted) {
   EXPECT_THAT(job_error_and_calls(R"(*create*) echo '{"metadata": {"uid": "u"}}';;)"),
-              testing::Pair(HasSubstr("Kubernetes 1.29"), "view create delete "));
+              testing::Pair(HasSubstr("Kubernetes 1.29"), "view create delete get "));
 }
 
 TEST(JobRefusals, ACreationWithoutAnAnswerIsUndone) {
   EXPECT_THAT(job_error_and_calls("*create*) echo 'error: unexpected EOF' >&2; exit 1;;"),
-              testing::Pair(HasSubstr("unexpected EOF"), "view create delete "));
+              testing::Pair(HasSubstr("unexpected EOF"), "view create delete get "));
 }
 
 TEST(JobRefusals, ALeaseThatCannotBeRenewed) {
   EXPECT_THAT(job_error_and_calls(R"(*replace*) echo 'Error from server (Forbidden): cannot update' >&2; exit 1;;
-*create*|*" get "*) echo '{"metadata": {"uid": "u"}, "spec": {"backoffLimitPerIndex": 6}}';;)"),
-              testing::Pair(HasSubstr("deadline: Forbidden: cannot update"), "view create get replace delete "));
+*delete*) : > "$CALLS.gone"; echo {};;
+*create*|*" get "*) test -e "$CALLS.gone" && echo "Error from server (NotFound): no" >&2 && exit 1
+  echo '{"metadata": {"uid": "u"}, "spec": {"backoffLimitPerIndex": 6}}';;)"),
+              testing::Pair(HasSubstr("deadline: Forbidden: cannot update"), "view create get replace delete get "));
 }
 
 }  // namespace

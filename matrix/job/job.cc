@@ -6,6 +6,7 @@
 #include <memory>
 #include <set>
 
+#include "fixtures/kubernetes/api/fields.h"
 #include "harness/base/eventually.h"
 #include "harness/base/random.h"
 #include "harness/base/version.h"
@@ -20,21 +21,11 @@ namespace chamber::matrix {
 namespace {
 
 namespace fs = std::filesystem;
-using kubernetes::member_at;
-using kubernetes::string_at;
+namespace fields = kubernetes::fields;
 using nlohmann::json;
 
 constexpr Duration kJobPoll = std::chrono::seconds(2);
-constexpr Duration kJobRequest = std::chrono::seconds(30);
 constexpr Duration kJobRemoval = std::chrono::minutes(2);
-
-// Null unless the object has this condition.
-json true_condition(const json& object, std::string_view type) {
-  for (const json& condition : member_at(object, "/status/conditions")) {
-    if (string_at(condition, "/type") == type && string_at(condition, "/status") == "True") return condition;
-  }
-  return {};
-}
 
 // The end of a container's output, on one line.
 std::string last_words(std::string text) {
@@ -96,15 +87,7 @@ class JobRun {
   // The connections stay open meanwhile, so that pods that are stopped can send what they have.
   Result<void> remove() {
     if (!may_exist_) return {};
-    const Wait wait{.what = "its pods to end",
-                    .deadline = Deadline::in(uid_.empty() ? Duration() : kJobRemoval),
-                    .pause_first = std::chrono::milliseconds(500),
-                    .pause_longest = kJobPoll};
-    const json foreground = {{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"propagationPolicy", "Foreground"}};
-    Result<void> gone = eventually(wait, [&]() -> Result<void> {
-      if (CHAMBER_TRY(call("DELETE", job_path(), foreground)).is_null()) return {};
-      return fail(ErrorKind::kUnavailable, "the Job is being deleted");
-    });
+    Result<void> gone = kubernetes::remove_job(*api_, place(), Deadline::in(uid_.empty() ? Duration() : kJobRemoval));
     links_.clear();
     return gone;
   }
@@ -121,23 +104,18 @@ class JobRun {
     return error.kind() == ErrorKind::kUnavailable || error.kind() == ErrorKind::kTimeout;
   }
 
-  [[nodiscard]] std::string jobs_path() const { return fmt::format("/apis/batch/v1/namespaces/{}/jobs", space_); }
-  [[nodiscard]] std::string job_path() const { return jobs_path() + "/" + name_; }
-
-  Result<json> call(std::string_view method, const std::string& path, const json& body = {}) const {
-    return kubectl_.call(method, path, body, Deadline::in(kJobRequest));
-  }
+  [[nodiscard]] ObjectName place() const { return {"batch/v1", "Job", space_, name_}; }
 
   Result<void> create(const json& manifest) {
     created_ = last_connected_ = now();
-    const Result<json> job = call("POST", jobs_path(), manifest).context("creating the Job");
-    may_exist_ = job ? !job->is_null() : is_passing(job.error());
-    if (!job) return tl::unexpected(job.error());
-    if (job->is_null()) {
+    const Result<json> job = api_->create(place(), manifest);
+    if (kubernetes::failed_with(job, "NotFound")) {
       return fail(ErrorKind::kInput, "the context {} has no namespace {}; create it first", kubectl_.context(), space_);
     }
-    uid_ = string_at(*job, "/metadata/uid");
-    if (member_at(*job, "/spec/backoffLimitPerIndex").is_null()) {
+    may_exist_ = job || is_passing(job.error());
+    if (!job) return tl::unexpected(job.error().context("creating the Job"));
+    uid_ = fields::text(*job, "/metadata/uid");
+    if (fields::at(*job, "/spec/backoffLimitPerIndex").is_null()) {
       return fail(ErrorKind::kInput, "the cluster ignores backoffLimitPerIndex; it needs Kubernetes 1.29 or later");
     }
     collector_.note(fmt::format("created the Job {}/{} with {} shards", space_, name_, options_.settings.shards));
@@ -146,20 +124,18 @@ class JobRun {
 
   // True when the Job has ended.
   Result<bool> look() {
-    const json job = CHAMBER_TRY(call("GET", job_path()));
-    if (string_at(job, "/metadata/uid") != uid_ || !member_at(job, "/metadata/deletionTimestamp").is_null()) {
+    const json job = CHAMBER_TRY(api_->find(place()));
+    if (fields::text(job, "/metadata/uid") != uid_ || !fields::at(job, "/metadata/deletionTimestamp").is_null()) {
       return fail(ErrorKind::kHarness, "the Job {}/{} was deleted", space_, name_);
     }
-    const json failed = true_condition(job, "Failed");
-    const bool ended = !failed.is_null() || !true_condition(job, "Complete").is_null();
+    const fields::Condition failed = fields::condition(job, "Failed");
+    const bool ended = failed.is_true() || fields::condition(job, "Complete").is_true();
     if (!ended) CHAMBER_CHECK(renew(job));
-    const json pods =
-        CHAMBER_TRY(call("GET", fmt::format("/api/v1/namespaces/{}/pods?labelSelector=job-name%3D{}", space_, name_)));
-    CHAMBER_CHECK(look_at_pods(member_at(pods, "/items")));
-    if (!failed.is_null()) {
-      return fail(ErrorKind::kHarness, "the Job failed ({}){}", string_at(failed, "/message"), last_trouble());
+    CHAMBER_CHECK(look_at_pods(CHAMBER_TRY(api_->list({"v1", "Pod", space_}, "job-name=" + name_))));
+    if (failed.is_true()) {
+      return fail(ErrorKind::kHarness, "the Job failed ({}){}", failed.message, last_trouble());
     }
-    if (!ended && member_at(job, "/status/active").is_null()) CHAMBER_CHECK(look_at_events(job));
+    if (!ended && fields::at(job, "/status/active").is_null()) CHAMBER_CHECK(look_at_events(job));
     CHAMBER_CHECK(look_at_links());
     return ended;
   }
@@ -169,7 +145,7 @@ class JobRun {
     const Duration lease = options_.settings.lease;
     if (renewed_ && now() < *renewed_ + lease / 5) return {};
     job["spec"]["activeDeadlineSeconds"] = std::chrono::ceil<std::chrono::seconds>(now() - created_ + lease).count();
-    const Result<json> stored = call("PUT", job_path(), job).context("moving the Job's deadline");
+    const Result<json> stored = api_->replace(place(), job).context("moving the Job's deadline");
     if (stored) renewed_ = now();
     // After a conflict with the Job's controller the next look tries again.
     if (!stored && !is_passing(stored.error())) return tl::unexpected(stored.error());
@@ -177,7 +153,7 @@ class JobRun {
   }
 
   Result<void> look_at_events(const json& job) {
-    const auto trouble = CHAMBER_TRY(kubernetes::trouble_of_job(kubectl_, space_, job, Deadline::in(kJobRequest)));
+    const auto trouble = CHAMBER_TRY(kubernetes::trouble_of_job(*api_, space_, job));
     if (trouble.text.empty()) return {};
     if (trouble.hopeless && !collector_.has_begun()) {
       const bool of_security = trouble.text.starts_with("Pod Security");
@@ -192,16 +168,15 @@ class JobRun {
   }
 
   Result<void> look_at_pods(json pods) {
-    if (!pods.is_array()) pods = json::array();
     std::stable_sort(pods.begin(), pods.end(), [](const json& a, const json& b) {
-      return document::parse_timestamp(string_at(a, "/metadata/creationTimestamp")) <
-             document::parse_timestamp(string_at(b, "/metadata/creationTimestamp"));
+      return document::parse_timestamp(fields::text(a, "/metadata/creationTimestamp")) <
+             document::parse_timestamp(fields::text(b, "/metadata/creationTimestamp"));
     });
     std::map<int, ShardPod> running;
     for (const json& object : pods) {
       const std::optional<ShardPod> pod = collector_.pod_of_job(object, uid_);
       if (!pod) continue;
-      if (string_at(object, "/status/phase") == "Running") running[pod->shard] = *pod;
+      if (fields::text(object, "/status/phase") == "Running") running[pod->shard] = *pod;
       if (!told_of_.contains(pod->uid)) CHAMBER_CHECK(look_at_pod(*pod, object));
     }
     std::erase_if(links_, [&](const auto& link) {
@@ -219,13 +194,12 @@ class JobRun {
 
   Result<void> look_at_pod(const ShardPod& pod, const json& object) {
     kubernetes::PodTrouble trouble = kubernetes::trouble_of_pod(object);
-    const json& end = member_at(object, "/status/containerStatuses/0/state/terminated");
-    const json disruption = true_condition(object, "DisruptionTarget");
-    if (!disruption.is_null()) {
-      trouble = {fmt::format("its pod was evicted ({})", string_at(disruption, "/reason"))};
+    const fields::Condition disruption = fields::condition(object, "DisruptionTarget");
+    if (disruption.is_true()) {
+      trouble = {fmt::format("its pod was evicted ({})", disruption.reason)};
       told_of_.insert(pod.uid);
-    } else if (trouble.text.empty() && string_at(object, "/status/phase") == "Failed") {
-      trouble = trouble_of_end(end, object);
+    } else if (trouble.text.empty() && fields::text(object, "/status/phase") == "Failed") {
+      trouble = trouble_of_end(object);
       told_of_.insert(pod.uid);
     }
     if (trouble.text.empty() || collector_.is_whole(pod.shard)) return {};
@@ -235,16 +209,18 @@ class JobRun {
     return {};
   }
 
-  [[nodiscard]] kubernetes::PodTrouble trouble_of_end(const json& end, const json& pod) const {
-    if (!end.is_object()) return {"its pod failed: " + string_at(pod, "/status/message")};
-    const std::string said = last_words(string_at(end, "/message"));
-    if (member_at(end, "/exitCode") == kShardWrongVersion) {
+  [[nodiscard]] kubernetes::PodTrouble trouble_of_end(const json& pod) const {
+    const json& statuses = fields::list(pod, "/status/containerStatuses");
+    const json end = statuses.empty() ? json() : fields::at(statuses.front(), "/state/terminated");
+    if (!end.is_object()) return {"its pod failed: " + fields::text(pod, "/status/message")};
+    const std::string said = last_words(fields::text(end, "/message"));
+    if (fields::at(end, "/exitCode") == kShardWrongVersion) {
       return {fmt::format("the image {} does not have chamber {}; build it from this version. It said: {}",
                           options_.settings.image, version(), said),
               true};
     }
-    if (string_at(end, "/reason") == "OOMKilled") return {"its pod ran out of memory; raise --memory"};
-    return {fmt::format("its pod ended with exit code {}: {}", member_at(end, "/exitCode").dump(), said)};
+    if (fields::text(end, "/reason") == "OOMKilled") return {"its pod ran out of memory; raise --memory"};
+    return {fmt::format("its pod ended with exit code {}: {}", fields::at(end, "/exitCode").dump(), said)};
   }
 
   Result<void> look_at_links() {
@@ -264,6 +240,7 @@ class JobRun {
   [[nodiscard]] std::string last_trouble() const { return trouble_.empty() ? "" : "; last seen: " + trouble_; }
 
   const kubernetes::Kubectl& kubectl_;
+  const std::unique_ptr<Objects> api_ = kubectl_.objects();
   const JobOptions& options_;
   const std::string space_;
   const std::string name_;

@@ -1,4 +1,13 @@
-// The command's end of the connection to one pod.
+// The command's end of the connection to one pod. These frames pass over it:
+//
+//   pod       hello {started}                   whether the pod has its input already
+//   command   file {path, at, executable} …     the plan, the project and the journal so far, unless it has
+//   command   begin {lines, stored}             the journal lines that the command has, and those whose files it has
+//   pod       line {number}                     one line of the journal, as soon as it is written
+//   pod       file …, stored {lines}            the run directory of an attempt that has ended
+//   pod       alive                             when there is nothing else to say
+//   pod       end {whole}                       everything is sent; `whole` is false if the shard was cut short
+//   command   received
 #pragma once
 
 #include <atomic>
@@ -9,7 +18,7 @@
 #include <string>
 #include <thread>
 
-#include "fixtures/kubernetes/api/kubectl.h"
+#include "fixtures/kubernetes/job/jobs.h"
 #include "matrix/job/collector.h"
 
 namespace chamber::matrix {
@@ -17,7 +26,7 @@ namespace chamber::matrix {
 // The files that every pod gets, by their paths in its working directory.
 using ShardInput = std::map<std::string, std::filesystem::path>;
 
-// One conversation (frames.h), until the pod has sent everything. `connected` is called when the pod has answered.
+// One conversation, until the pod has sent everything. `connected` is called when the pod has answered.
 Result<void> serve_shard(FrameLink& link, const ShardPod& pod, const ShardInput& input, Collector& collector,
                          const std::function<void()>& connected);
 

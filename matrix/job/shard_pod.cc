@@ -67,7 +67,7 @@ class Relay {
     const fs::path arriving = folder_ / ("arriving-" + random_hex(4));
     Frame frame = CHAMBER_TRY(link_.receive());
     while (frame.is("file")) {
-      CHAMBER_CHECK(store_piece(arriving, frame));
+      CHAMBER_CHECK(kubernetes::store_piece(arriving, frame));
       frame = CHAMBER_TRY(link_.receive());
     }
     if (!frame.is("begin")) return fail(ErrorKind::kSystem, "expected the message 'begin'");
@@ -111,7 +111,7 @@ class Relay {
     const fs::file_status status = fs::symlink_status(out_ / path, problem);
     if (fs::is_regular_file(status)) {
       // A verdict does not wait behind a large history.
-      return send_file(out_ / path, path, [this](const Frame& piece) -> Result<void> {
+      return kubernetes::send_file(out_ / path, path, [this](const Frame& piece) -> Result<void> {
         CHAMBER_CHECK(send_lines());
         return link_.send(piece);
       });

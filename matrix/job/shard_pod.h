@@ -16,10 +16,13 @@
 #include <string>
 #include <vector>
 
+#include "fixtures/kubernetes/job/frames.h"
 #include "harness/base/result.h"
-#include "matrix/job/frames.h"
 
 namespace chamber::matrix {
+
+using kubernetes::Frame;
+using kubernetes::FrameLink;
 
 inline constexpr const char* kShardPodCommand = "matrix-shard";
 inline constexpr const char* kShardPodFolder = "/chamber-shard";

@@ -51,11 +51,11 @@ class Pods {
   virtual Result<bool> evict(const std::string& node) = 0;
   // How many pods of its component the PodDisruptionBudget lets go now.
   virtual Result<int> may_go(const std::string& node) = 0;
-  // Waits until the pod with this uid is no more.
+  // Waits until the pod with this uid is gone. Its grace period is added to the deadline.
   virtual Result<void> await_gone(const std::string& node, const std::string& uid, Deadline deadline) = 0;
   // The Kubernetes node that the pod is on; empty while it waits for one.
   virtual Result<std::string> host_of(const std::string& node) = 0;
-  // Waits until a pod with another uid has its containers.
+  // After await_gone(), a pod with another uid has the same time again to get its containers.
   virtual Result<void> await_successor(const std::string& node, const std::string& uid, Deadline deadline) = 0;
   // What stands under this key of a Secret.
   virtual Result<std::string> secret(const std::string& name_space, const std::string& name,

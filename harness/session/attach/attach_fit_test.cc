@@ -14,7 +14,7 @@ namespace {
 class AttachFit : public testing::Test {
  protected:
   AttachedPlatform examined() {
-    return AttachedPlatform::examine({attach::test_file(settings_), cluster_.api(), std::nullopt}).value();
+    return AttachedPlatform::examine({attach::test_file(settings_), cluster_.client, std::nullopt}).value();
   }
   static language::Plan plan_for(const std::string& name, const std::vector<std::string>& overrides = {}) {
     return language::make_plan({.file = home_folder() / "scenarios" / (name + ".yaml"), .overrides = overrides},

@@ -4,19 +4,17 @@
 
 #include <atomic>
 #include <cstdio>
-#include <fstream>
 #include <thread>
 
+#include "fixtures/kubernetes/job/frames.h"
 #include "fixtures/registry/registry.h"
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
 #include "harness/base/secrets.h"
 #include "harness/base/version.h"
 #include "harness/document/json_value.h"
-#include "harness/net/auth/base64.h"
 #include "harness/process/channel.h"
 #include "harness/session/attach/connected_run.h"
-#include "harness/session/attach/line_channel.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/wire_format.h"
 
@@ -56,33 +54,38 @@ Result<Channel> await_relay() {
 class AttachHost {
  public:
   explicit AttachHost(Message streams)
-      : command_(std::move(streams.descriptors.at(0)), std::move(streams.descriptors.at(1))) {}
+      : streams_(std::move(streams)),
+        command_(streams_.descriptors.at(0).get(), streams_.descriptors.at(1).get(), {}, kCommandSilence) {}
 
   // An error only when the command cannot be told.
   Result<void> serve() {
-    const json request = CHAMBER_TRY(command_.receive(Deadline::in(kCommandConnects)));
+    const auto first = CHAMBER_TRY(command_.receive_within(kCommandConnects));
+    if (!first) return fail(ErrorKind::kTimeout, "the command sent no request");
+    const json request = CHAMBER_TRY(kubernetes::object_in(*first));
     std::jthread listening([this](const std::stop_token& ended) { listen(ended); });
-    json done{{"done", true}, {"notes", json::array()}};
+    json done{{"notes", json::array()}};
     if (const Result<void> served = carry_out(request, done); !served)
       done["error"] = {{"kind", to_string(served.error().kind())},
                        {"text", secrets().redact(served.error().message())}};
-    CHAMBER_CHECK(send(done));
+    CHAMBER_CHECK(send("done", done));
     listening.join();  // the end of this container could cut off what the command has not read yet
     return {};
   }
 
  private:
-  // A fault's thread must not wait for a command that is frozen.
-  Result<void> send(const json& message) { return command_.send(message, Deadline::in(kCommandSilence)); }
+  // It gives up after kCommandSilence: a fault's thread must not wait for a command that is frozen.
+  Result<void> send(const char* kind, const json& object) {
+    return command_.send(kubernetes::frame_with(kind, object));
+  }
 
   void listen(const std::stop_token& ended) {
     Instant heard = now();
     while (!ended.stop_requested() && now() - heard < kCommandSilence) {
-      const Result<json> message = command_.receive(Deadline::in(2 * kAttachBeat));
-      if (!message && message.error().kind() != ErrorKind::kTimeout) break;
-      if (message && message->contains("do")) is_cancelled_ = true;
-      if (!send({{"beat", true}})) break;
-      if (message) heard = now();
+      const auto frame = command_.receive_within(2 * kAttachBeat);
+      if (!frame) break;
+      if (*frame && (*frame)->is("cancel")) is_cancelled_ = true;
+      if (!command_.send({{{"is", "beat"}}})) break;
+      if (*frame) heard = now();
     }
     is_cancelled_ = true;
   }
@@ -94,7 +97,7 @@ class AttachHost {
     }
     const AttachedCluster cluster = CHAMBER_TRY(AttachedCluster::open(
         CHAMBER_TRY(attach::parse_attach_file(request.at("text"), request.at("file"), definitions()))));
-    const auto tell = [this](const json& event) { is_cancelled_ = !send(event) || is_cancelled_; };
+    const auto tell = [this](const json& event) { is_cancelled_ = !send("event", event) || is_cancelled_; };
     const ConnectedWork work{cluster, request.at("id"), tell, [this] { return is_cancelled_ || interrupted(); }};
     if (request.at("do") == "reap") return reap_connected(work);
     const language::Plan plan =
@@ -108,22 +111,14 @@ class AttachHost {
       tell({{"event", "progress"}, {"what", "warning"}, {"text", secrets().redact(end.cleaned.error().message())}});
     done["notes"] = document::write_json(document::many(clue_shape()), end.notes);
     log::flush();
+    const auto send_piece = [this](const kubernetes::Frame& piece) { return command_.send(piece); };
     for (const fs::directory_entry& entry : fs::directory_iterator(kPodRunFolder))
-      CHAMBER_CHECK(send_file(entry.path()));
+      CHAMBER_CHECK(kubernetes::send_file(entry.path(), entry.path().filename(), send_piece));
     return end.ran;
   }
 
-  Result<void> send_file(const fs::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    std::string part(std::size_t{48} << 10, '\0');
-    while (file.read(part.data(), static_cast<std::streamsize>(part.size())) || file.gcount() > 0) {
-      const std::string_view bytes(part.data(), static_cast<std::size_t>(file.gcount()));
-      CHAMBER_CHECK(send({{"file", path.filename().string()}, {"bytes", base64_encode(bytes)}}));
-    }
-    return file.eof() ? Result<void>() : fail(ErrorKind::kHarness, "cannot read {}", path.string());
-  }
-
-  LineChannel command_;
+  const Message streams_;
+  kubernetes::FrameLink command_;
   std::atomic<bool> is_cancelled_ = false;
 };
 

@@ -1,12 +1,14 @@
 // Process 1 of the harness pod. The command reaches it by `kubectl exec -i POD -- chamber attach-host relay`, which
-// hands its two streams over. They carry the messages of line_channel.h, and not the pod's log, which a cluster may cut
+// hands its two streams over. They carry frames, and not the pod's log, which a cluster may cut
 // or ship elsewhere.
 //
-// To the pod, first:  {"do": "run" or "reap", "version", "id", "file", "text"}; for a run also "plan", "name",
-//                     "started" and "command"
-//           then:     {"beat": true} every second, and perhaps {"do": "cancel"}
-// From the pod:       {"beat": true} every second, events as in cell_host.h, {"file": name, "bytes": base64} for each
-//                     part of each file, and last {"done": true, "notes": […]} with an "error" if there was one
+//   command   request   {"do": "run" or "reap", "version", "id", "file", "text"}; for a run also "plan", "name",
+//                       "started" and "command"
+//   both      beat      every second
+//   command   cancel    in place of a beat
+//   pod       event     as in cell_host.h
+//   pod       file …    the run's files
+//   pod       done      {"notes": […]}, with an "error" if there was one
 #pragma once
 
 #include <string>

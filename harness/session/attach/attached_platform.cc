@@ -5,22 +5,26 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/substrates/attach/consent.h"
 #include "fixtures/substrates/attach/grants.h"
+#include "fixtures/substrates/attach/manifests.h"
 
 namespace chamber {
 
 Result<AttachedCluster> AttachedCluster::open(attach::AttachFile file) {
+  constexpr Duration kInClusterCall = std::chrono::seconds(5);  // short, because stop conditions wait for it
   AttachedCluster cluster{std::move(file), nullptr, std::nullopt};
   if (!attach::is_in_cluster()) cluster.kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(cluster.file.context));
-  cluster.api = cluster.kubectl ? attach::api_through(*cluster.kubectl) : CHAMBER_TRY(attach::api_of_this_pod());
-  CHAMBER_CHECK(attach::require_home(cluster.api, cluster.file));
+  cluster.api =
+      cluster.kubectl ? cluster.kubectl->objects() : CHAMBER_TRY(kubernetes::objects_of_this_pod(kInClusterCall));
+  CHAMBER_CHECK(attach::require_home(*cluster.api, cluster.file));
   return cluster;
 }
 
 Result<AttachedPlatform> AttachedPlatform::examine(AttachedCluster cluster) {
-  attach::Survey found = CHAMBER_TRY(attach::survey(cluster.api, cluster.file, definitions()));
-  const attach::Api impersonating =
-      cluster.kubectl ? attach::api_through(cluster.kubectl->as(attach::account_name(cluster.file))) : attach::Api();
-  attach::GrantsCheck checked = CHAMBER_TRY(attach::check_grants(cluster.api, impersonating, cluster.file, found));
+  attach::Survey found = CHAMBER_TRY(attach::survey(*cluster.api, cluster.file, definitions()));
+  const auto impersonating =
+      cluster.kubectl ? cluster.kubectl->as(attach::account_name(cluster.file)).objects() : nullptr;
+  attach::GrantsCheck checked =
+      CHAMBER_TRY(attach::check_grants(*cluster.api, impersonating.get(), cluster.file, found));
   found.remarks.insert(found.remarks.begin(), checked.warnings.begin(), checked.warnings.end());
   return AttachedPlatform{std::move(cluster), std::move(found), std::move(checked)};
 }

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "fixtures/kubernetes/api/kubectl.h"
 #include "fixtures/substrates/attach/grants_check.h"
 #include "fixtures/substrates/attach/home.h"
 #include "fixtures/substrates/attach/survey.h"
@@ -12,7 +13,7 @@ namespace chamber {
 
 struct AttachedCluster {
   attach::AttachFile file;
-  attach::Api api;
+  std::shared_ptr<Objects> api;
   std::optional<kubernetes::Kubectl> kubectl;  // none: this process is a pod of the cluster
 
   // It verifies the uid of chamber's namespace.

@@ -117,7 +117,7 @@ Result<void> BlastRadius::check_peers(const std::string& component, const std::s
 }
 
 Result<attach::RecoveryEvidence> BlastRadius::fresh_evidence() const {
-  return attach::find_evidence(attached_.cluster.api, attached_.cluster.file, definitions());
+  return attach::find_evidence(*attached_.cluster.api, attached_.cluster.file, definitions());
 }
 
 Result<void> BlastRadius::check_evidence(const language::FaultEntry& fault,

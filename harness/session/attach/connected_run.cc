@@ -42,7 +42,7 @@ struct Connections {
   static Result<Connections> open(const ConnectedWork& work, const std::vector<FoundComponent>& found,
                                   const std::stop_token& stop) {
     Connections made;
-    made.substrate = CHAMBER_TRY(attach::AttachedSubstrate::open(work.cluster.api, work.cluster.file, found, stop));
+    made.substrate = CHAMBER_TRY(attach::AttachedSubstrate::open(*work.cluster.api, work.cluster.file, found, stop));
     made.platform = CHAMBER_TRY(Platform::connect(
         definitions(), {found, work.run_id, attach::kLoginsFolder, attach::kTokenFile}, *made.substrate));
     return made;
@@ -76,7 +76,7 @@ Result<void> remove_test_data(const ConnectedWork& work, const std::vector<attac
                   .pause_first = std::chrono::milliseconds(500),
                   .pause_longest = std::chrono::seconds(2)};
   CHAMBER_CHECK(eventually(wait, [&]() -> Result<void> {
-    components = CHAMBER_TRY(attach::find_components(work.cluster.api, work.cluster.file, definitions()));
+    components = CHAMBER_TRY(attach::find_components(*work.cluster.api, work.cluster.file, definitions()));
     return {};
   }));
   std::vector<std::function<Result<void>()>> removals;
@@ -134,7 +134,7 @@ Result<void> check_switch(const AttachedCluster& cluster) {
 Result<void> check_consent(const AttachedPlatform& attached) {
   for (const auto& [name, given] : attached.survey.consent) {
     const attach::Consent consent = CHAMBER_TRY(
-        attach::consent_of(CHAMBER_TRY(attach::read_namespace(attached.cluster.api, name)), attached.cluster.file));
+        attach::consent_of(CHAMBER_TRY(attach::read_namespace(*attached.cluster.api, name)), attached.cluster.file));
     if (consent.level < given)
       return fail(ErrorKind::kInput, "the namespace {} now consents only to {}", name, to_string(consent.level));
     for (const std::string& accepted : attached.survey.accepted.at(name)) {

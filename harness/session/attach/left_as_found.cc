@@ -57,7 +57,7 @@ std::vector<std::string> LeftAsFound::damaged_nodes(ExaminationOptions options) 
 
 Result<void> LeftAsFound::check_pods() const {
   const attach::RecoveryEvidence& before = attached_.survey.evidence;
-  const auto after = CHAMBER_TRY(attach::find_evidence(attached_.cluster.api, attached_.cluster.file, definitions()));
+  const auto after = CHAMBER_TRY(attach::find_evidence(*attached_.cluster.api, attached_.cluster.file, definitions()));
   for (const attach::ServerEvidence& old : before.servers) {
     const attach::ServerEvidence* const current = after.of(old.found);
     if (old.findings.degraded.empty() && current != nullptr && !current->findings.degraded.empty())

@@ -1,12 +1,10 @@
 #include "harness/session/attach/stop_conditions.h"
 
 #include <gmock/gmock.h>
-#include <sys/socket.h>
 
 #include <atomic>
 
 #include "harness/base/eventually.h"
-#include "harness/session/attach/line_channel.h"
 
 namespace chamber {
 namespace {
@@ -28,21 +26,6 @@ TEST(StopConditions, ARunStopsOnlyWhenAConditionHoldsLongEnough) {
   conditions.end();
   EXPECT_EQ(conditions.why_stopped(), "down");
   EXPECT_FALSE(conditions.watch(later)) << "one that is met at once is returned";
-}
-
-// A frozen command must not hold up the thread that undoes a fault.
-TEST(LineChannel, CarriesLongMessagesAndGivesUpOnAPeerThatDoesNotRead) {
-  std::array<int, 2> ends{};
-  ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
-  LineChannel one(Fd(dup(ends[0])), Fd(ends[0]));
-  LineChannel other(Fd(dup(ends[1])), Fd(ends[1]));
-  const nlohmann::json message{{"text", std::string(std::size_t{1} << 20, '\n')}};
-  const Deadline deadline = Deadline::in(std::chrono::seconds(30));
-  std::jthread sender([&] { EXPECT_TRUE(one.send(message, deadline)); });
-  EXPECT_TRUE(other.receive(deadline).value() == message);
-  sender.join();
-  EXPECT_FALSE(one.send(message, Deadline::in(std::chrono::milliseconds(20))));
-  EXPECT_FALSE(one.send({{"beat", true}}, deadline)) << "half a line has left";
 }
 
 }  // namespace

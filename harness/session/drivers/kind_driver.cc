@@ -41,7 +41,7 @@ Result<void> preflight_kind(const Stack& stack, const GivenServers&) {
 
 Result<std::shared_ptr<kubernetes::Deployer>> make_deployer(const Fd& revisions, const PlatformOptions& options) {
   const auto root = CHAMBER_TRY(kind::HostRoots().root(kind::control_plane_of(kind::cluster_name(options.cell_id))));
-  auto api = CHAMBER_TRY(kubernetes::KubeClient::from_kubeconfig(root / "etc/kubernetes/admin.conf"));
+  auto api = CHAMBER_TRY(kubernetes::objects_from_kubeconfig(root / "etc/kubernetes/admin.conf"));
   std::vector<FoundPod> pods;
   for (const FoundComponent& found : options.found) pods.insert(pods.end(), found.pods.begin(), found.pods.end());
   auto steps = CHAMBER_TRY(kubernetes::read_steps(revisions));

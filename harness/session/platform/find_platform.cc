@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "fixtures/kubernetes/api/fields.h"
-#include "fixtures/kubernetes/api/kube_client.h"
+#include "fixtures/kubernetes/api/objects.h"
 #include "fixtures/kubernetes/api/rollout.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/operators.h"
@@ -28,17 +28,16 @@ constexpr Duration kRollout = std::chrono::minutes(5);
 constexpr Duration kLoginJobs = std::chrono::minutes(2);
 
 // What an inventory can't tell or do: the authority's certificate, and a label for each pod of a Deployment.
-Result<void> complete(FoundComponent& found, kubernetes::KubeClient& api) {
-  const Deadline deadline = Deadline::in(kubernetes::kApiCall);
-  const std::string space = "/api/v1/namespaces/" + found.pods.front().name_space;
+Result<void> complete(FoundComponent& found, Objects& api) {
+  const std::string space = found.pods.front().name_space;
   for (FoundPod& pod : found.pods) {
     if (!pod.label.first.empty()) continue;
     pod.label = {kGivenLabel, pod.name};
     const json patch{{"metadata", {{"labels", {{kGivenLabel, pod.name}}}}}};
-    CHAMBER_TRY(api.call(kubernetes::merge_patch(space + "/pods/" + pod.name, patch), deadline));
+    CHAMBER_TRY(api.patch({"v1", "Pod", space, pod.name}, patch));
   }
   if (found.tls.secret.empty() || !found.tls.authority.empty()) return {};
-  const json secret = CHAMBER_TRY(api.get(space + "/secrets/" + found.tls.secret, deadline));
+  const json secret = CHAMBER_TRY(api.get({"v1", "Secret", space, found.tls.secret}));
   found.tls.authority = CHAMBER_TRY(base64_decode(secret.at("data").value(found.tls.key, "")));
   return {};
 }
@@ -99,7 +98,7 @@ bool awaits_login(const std::vector<FoundComponent>& components, const kubernete
   });
 }
 
-Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inventory, kubernetes::KubeClient& api) {
+Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inventory, Objects& api) {
   const std::vector<Clue> remarks = kubernetes::remarks_on(inventory, known_components().recognisers, team.components);
   team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
   for (FoundComponent& component : team.components) {
@@ -114,10 +113,7 @@ Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inven
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const kubernetes::Preparation& preparation,
                                    const Stack& stack, const fs::path& kubeconfig, const BringImages& bring_images) {
-  const auto api = CHAMBER_TRY(kubernetes::KubeClient::from_kubeconfig(kubeconfig));
-  const kubernetes::Ask ask = [&api](const std::string& path) {
-    return api->list(path, Deadline::in(kubernetes::kApiCall));
-  };
+  const auto api = CHAMBER_TRY(kubernetes::objects_from_kubeconfig(kubeconfig));
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
                     .remarks = preparation.problems,
@@ -129,7 +125,7 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
   std::optional<Deadline> for_jobs;
   while (true) {
     const kubernetes::Inventory inventory =
-        CHAMBER_TRY(kubernetes::take_inventory(ask, known_components().recognisers));
+        CHAMBER_TRY(kubernetes::take_inventory(*api, known_components().recognisers));
     team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
     drop_unneeded_controllers(stack, inventory, team.components);
     add_services(services, inventory, team.components);
@@ -148,7 +144,7 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                                    kubernetes::all_pods_exist(inventory);
     if (nothing_will_come) CHAMBER_CHECK(has_services);
     if (!lacking.empty() && (deadline.expired() || lacks_image || nothing_will_come)) {
-      return fail(ErrorKind::kSystem, "{} does not come up: {}{}", team.file, lacking, kubernetes::refused_pods(ask));
+      return fail(ErrorKind::kSystem, "{} does not come up: {}{}", team.file, lacking, kubernetes::refused_pods(*api));
     }
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }
