@@ -74,7 +74,8 @@ Shape<Facts> facts_shape() {
       .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
       .optional("not_enforced", &F::not_enforced, texts(),
                 "Each check that ran but does not count, with the reason and its finding.")
-      .optional("impact", &F::impact, impact, "Only for a run on a platform file.");
+      .optional("impact", &F::impact, impact, "Only for a run on a platform file.")
+      .optional("notes", &F::notes, texts(), "Old server versions and stretched times.");
 }
 
 const Shape<Attempt>& attempt_shape() {

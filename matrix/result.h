@@ -70,6 +70,7 @@ struct Facts {
   std::vector<std::string> known_defects = {};  // one line for each declared defect, with its outcome in this run
   std::vector<std::string> not_enforced = {};   // one line for each check that does not count, with reason and finding
   std::optional<Impact> impact = {};            // only on a team's platform
+  std::vector<std::string> notes = {};          // old server versions and stretched times
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.

@@ -22,6 +22,7 @@
 #include "harness/session/host/cell_host.h"
 #include "harness/session/named_stack.h"
 #include "harness/session/progress.h"
+#include "harness/session/real_timing.h"
 #include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "scenarios/language/catalogue.h"
@@ -53,6 +54,15 @@ void say_up(const UpOptions& options, const std::string& id, const json& bring_u
   std::fflush(stdout);
 }
 
+Result<Stack> stack_to_bring_up(const UpOptions& options) {
+  Stack stack = CHAMBER_TRY(stack_named(options.stack, options.overrides));
+  if (options.on != kLocal) return stack;
+  std::vector<std::string> overrides = CHAMBER_TRY(installed_version_overrides(stack, options.common.servers));
+  if (overrides.empty()) return stack;
+  overrides.insert(overrides.begin(), options.overrides.begin(), options.overrides.end());
+  return stack_named(options.stack, overrides);
+}
+
 Result<int> up(const UpOptions& options) {
   CHAMBER_CHECK(check_phase(options.until));
   Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
@@ -62,7 +72,7 @@ Result<int> up(const UpOptions& options) {
     const json result = CHAMBER_TRY(bring_up(connection, options, stored_timeouts(cell).start, progress));
     say_up(options, options.in, result.at("bring_up"), progress);
   } else {
-    const Stack stack = CHAMBER_TRY(stack_named(options.stack, options.overrides));
+    const Stack stack = CHAMBER_TRY(stack_to_bring_up(options));
     const CellTimeouts timeouts = CHAMBER_TRY(timeouts_named(options.stack, options.overrides));
     const StartCell request{.folder = options.out.empty() ? new_run_path(options.common.runs, "cell") : options.out,
                             .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),

@@ -14,12 +14,15 @@
 #include "harness/session/plan_run.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
+#include "harness/session/real_timing.h"
 #include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/name_remark.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/checks_of.h"
+#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -28,12 +31,27 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
+Result<std::vector<std::string>> timing_overrides(const RunOptions& options, const language::Plan& plan) {
+  if (!options.in.empty()) {
+    const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
+    CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
+    const json answer = CHAMBER_TRY(connection.command({{"do", "stack"}}));
+    return cell_timing_overrides(plan.stack, CHAMBER_TRY(stack_from_json(answer.at("stack"))));
+  }
+  if (options.on != kLocal) return std::vector<std::string>();
+  return installed_version_overrides(CHAMBER_TRY(language::cell_stack(plan)), options.common.servers);
+}
+
 Result<language::Plan> plan_of(const RunOptions& options) {
   language::PlanRequest request = CHAMBER_TRY(CHAMBER_TRY(language::Catalogue::open()).request(options.scenario));
   request.overrides = options.overrides;
   request.variant = options.broken ? language::Variant::kBroken : language::Variant::kHealthy;
   request.drawn_seed = draw_seed();
   if (options.seed) request.overrides.push_back(fmt::format("seed={}", *options.seed));
+  language::Plan plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
+  const std::vector<std::string> real = CHAMBER_TRY(timing_overrides(options, plan));
+  if (real.empty()) return plan;
+  request.overrides.insert(request.overrides.end(), real.begin(), real.end());
   return language::make_plan(request, language::standard_vocabulary());
 }
 
@@ -89,6 +107,7 @@ int run_command(const RunOptions& options) {
   if (!plan) return report_error(plan.error());
   Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
   if (const std::string remark = language::name_remark(*plan); !remark.empty()) progress.line(remark);
+  if (plan->stretch) progress.line(language::stretch_note(*plan));
   const PlanRun run{.common = options.common,
                     .plan = *plan,
                     .command = command_line(options, *plan),

@@ -18,14 +18,15 @@
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
+#include "harness/session/real_timing.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/target.h"
 #include "harness/session/wire_format.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/checks_of.h"
-#include "scenarios/runner/stretch.h"
 #include "scenarios/words/cell_stack.h"
 
 namespace chamber {
@@ -77,15 +78,15 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
     progress.line(note.text);
     record.found.push_back(note);
   }
-  const auto tested = tested_by(platform, run.plan);
-  const auto slowest = std::ranges::max_element(tested, {}, &FoundComponent::slower);
   // A change needs no stretching: its load waits for the rollout.
-  if (slowest != tested.end() && !(*slowest)->why_slower.empty() && !run.is_replay && run.change == nullptr) {
-    const FoundComponent& component = **slowest;
-    record.stretched = component.slower;
-    record.why_stretched = component.why_slower;
-    run.plan = stretched(run.plan, component.slower, component.why_slower);
-    progress.line(fmt::format("its times are {:.1f} times as long: {}", component.slower, component.why_slower));
+  if (!run.is_replay && run.change == nullptr) {
+    const std::string before = language::stretch_note(run.plan);
+    run.plan = stretched_for(platform, std::move(run.plan));
+    if (run.plan.stretch && language::stretch_note(run.plan) != before) {
+      record.stretched = run.plan.stretch->factor;
+      record.why_stretched = run.plan.stretch->why;
+      progress.line(fmt::format("its times are {:.1f} times as long: {}", record.stretched, record.why_stretched));
+    }
   }
   run.platform = std::move(record);
   return {};

@@ -68,6 +68,7 @@ Facts facts_of(const nlohmann::json& result) {
   for (const nlohmann::json& defect : result.value("known_defects", nlohmann::json::array())) {
     facts.known_defects.push_back(defect.at("text"));
   }
+  facts.notes = result.value("notes", std::vector<std::string>());
   const nlohmann::json& observed = result.at("observed");
   for (const nlohmann::json& workload : observed.at("workloads"))
     facts.operations += workload.at("operations").get<std::uint64_t>();

@@ -58,6 +58,7 @@ std::vector<std::string> case_notices(const std::vector<CaseResult>& cases) {
     for (const Attempt& attempt : test.attempts) {
       std::ranges::for_each(attempt.facts.known_defects, add);
       std::ranges::for_each(attempt.facts.not_enforced, add);
+      std::ranges::for_each(attempt.facts.notes, add);
     }
   }
   std::vector<std::string> notices;

@@ -158,7 +158,7 @@ std::string causes(const std::vector<CauseGroup>& groups) {
 std::string notices_html(const MatrixResult& result) {
   const std::vector<std::string> notices = case_notices(result.cases);
   if (notices.empty()) return "";
-  std::string out = "<h2>Known defects and checks that are not enforced</h2>\n<ul class=\"evidence\">\n";
+  std::string out = "<h2>Notes, known defects and checks that are not enforced</h2>\n<ul class=\"evidence\">\n";
   for (std::size_t i = 0; i < std::min(notices.size(), kMostOnPage); ++i) {
     out += fmt::format("<li>{}</li>\n", escape_markup(notices[i]));
   }

@@ -92,7 +92,7 @@ std::string names_of(const std::vector<const CaseResult*>& cases) {
 std::string notices_markdown(const MatrixResult& result) {
   const std::vector<std::string> notices = case_notices(result.cases);
   if (notices.empty()) return "";
-  std::string out = "\n**Known defects and checks that are not enforced:**\n\n";
+  std::string out = "\n**Notes, known defects and checks that are not enforced:**\n\n";
   for (std::size_t i = 0; i < std::min(notices.size(), kMostNotices); ++i) {
     out += fmt::format("- {}\n", escape_markdown(notices[i]));
   }

@@ -5,6 +5,7 @@
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
 #include "reports/assets.h"
+#include "reports/evidence/run_notes.h"
 #include "reports/evidence/violation.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
@@ -119,6 +120,8 @@ std::string head(const Report& report, const Conclusion& conclusion) {
         "server{}. This run does not test the real server.</p>\n",
         escape_markup(component), source.empty() ? "" : ": " + escape_markup(source));
   }
+  for (const std::string& note : run_notes(report))
+    out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(note));
   return out + facts(report);
 }
 

@@ -153,7 +153,7 @@ std::string platform(const Report& report) {
         title, rows(facts));
   };
   std::string out = fmt::format("<h2 id=\"platform\">Platform: {}</h2>\n", escape_markup(platform.file));
-  if (!platform.why_stretched.empty()) {
+  if (!platform.why_stretched.empty() && report.plan.stretch_note.empty()) {  // plans before 0.6.0 have no note
     out += fmt::format("<p>The scenario's times were multiplied by {:.1f}: {}.</p>\n", platform.stretched,
                        escape_markup(platform.why_stretched));
   }

@@ -1,3 +1,4 @@
+#include "reports/evidence/run_notes.h"
 #include "reports/format/attachment.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
@@ -98,6 +99,7 @@ std::string render_junit(const Report& report, const std::filesystem::path& repo
     out += property("engine", fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
   }
   for (const DefectFinding& finding : defect_findings(report)) out += property("known_defect", finding.text);
+  for (const std::string& note : run_notes(report)) out += property("note", note);
   out += "    </properties>\n";
   for (const Case& one : cases) out += case_xml(one, record.scenario.name, report_path);
   if (failures + errors == 0 && !report_path.empty()) {

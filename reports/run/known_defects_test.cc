@@ -1,4 +1,4 @@
-// Known defects and checks that are not enforced, from the record of a run to the reports of a matrix.
+// Notes, known defects and checks that are not enforced, from the record of a run to the reports of a matrix.
 #include "reports/run/known_defects.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,7 @@
 #include <array>
 
 #include "reports/answer/answer.h"
+#include "reports/evidence/run_notes.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
@@ -45,6 +46,7 @@ std::string render_markdown(const Report& report) {
     out += fmt::format("\n**Stand-in:** {} was not the real server{}.\n", escape_markdown(component),
                        source.empty() ? "" : ": " + escape_markdown(source));
   }
+  for (const std::string& note : run_notes(report)) out += fmt::format("\n> {}\n", escape_markdown(note));
   if (!report.verdict.results.empty()) out += "\n| | Check | Observed | Budget |\n|---|---|---|---|\n";
   for (const CheckResult& result : report.verdict.results) {
     std::string observed = escape_markdown(result.summary);

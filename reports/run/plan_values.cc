@@ -2,7 +2,7 @@
 
 #include "harness/base/log.h"
 #include "harness/document/parse.h"
-#include "scenarios/language/plan.h"
+#include "scenarios/language/times/stretch.h"
 
 namespace chamber {
 namespace {
@@ -12,6 +12,7 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
   const language::Plan plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
   PlanValues values;
   for (const language::Setting& setting : language::settings_of(plan)) values.by_path[setting.path] = setting.value;
+  values.stretch_note = language::stretch_note(plan);
   return values;
 }
 

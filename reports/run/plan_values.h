@@ -9,6 +9,7 @@ namespace chamber {
 
 struct PlanValues {
   std::map<std::string, std::string> by_path;  // "load[0].rate": "100/s"
+  std::string stretch_note = {};
 
   // Empty when the plan has no such value.
   [[nodiscard]] std::string at(const std::string& path) const;

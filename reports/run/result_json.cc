@@ -1,5 +1,6 @@
 #include "harness/document/json_value.h"
 #include "reports/answer/answer.h"
+#include "reports/evidence/run_notes.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 
@@ -23,6 +24,7 @@ struct Document {
   std::string known_defect;
   std::vector<DefectFinding> known_defects;
   std::string headline;
+  std::vector<std::string> notes;
 
   [[nodiscard]] int code() const { return exit_code(conclusion.judgement); }
 };
@@ -134,7 +136,8 @@ Shape<Document> make_document_shape() {
       .optional("known_defect", &D::known_defect, any_text(),
                 "The declared defects that explain every failed check; empty for a pass and for an ordinary failure.")
       .optional("known_defects", &D::known_defects, many(defect_finding_shape()),
-                "The outcome of each entry of run.known_defects, in the same order.");
+                "The outcome of each entry of run.known_defects, in the same order.")
+      .optional("notes", &D::notes, document::texts(), "Old server versions and stretched times, for people.");
 }
 
 const Shape<Document>& document_shape() {
@@ -145,9 +148,9 @@ const Shape<Document>& document_shape() {
 }  // namespace
 
 std::string render_json(const Report& report) {
-  const nlohmann::json json =
-      write_json(document_shape(), {conclude(report), report.record, report.verdict, report.timeline,
-                                    known_defect_of(report), defect_findings(report), answer_of(report).headline});
+  const nlohmann::json json = write_json(
+      document_shape(), {conclude(report), report.record, report.verdict, report.timeline, known_defect_of(report),
+                         defect_findings(report), answer_of(report).headline, run_notes(report)});
   return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 

@@ -6,7 +6,9 @@
 #include <map>
 #include <utility>
 
+#include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "scenarios/language/times/stretch.h"
 
 namespace chamber::language {
 namespace {
@@ -125,6 +127,9 @@ struct Saved {
 };
 
 Shape<Plan> plan_shape() {
+  const Shape<Stretch> stretch = Object<Stretch>("a stretch")
+                                     .required("factor", &Stretch::factor, document::amount(), "")
+                                     .required("why", &Stretch::why, any_text(), "");
   return Object<Plan>("a plan")
       .required("name", &Plan::name, any_text(), "")
       .required("about", &Plan::about, any_text(), "")
@@ -143,7 +148,8 @@ Shape<Plan> plan_shape() {
       .optional("fails_when", &Plan::fails_when, saved_fails_when_shape(), "")
       .optional("is_broken", &Plan::is_broken, document::flag(), "")
       .optional("skip_invariants", &Plan::skip_invariants, skipped_invariants_shape(), "")
-      .optional("known_defects", &Plan::known_defects, known_defects_shape(), "");
+      .optional("known_defects", &Plan::known_defects, known_defects_shape(), "")
+      .optional("stretch", &Plan::stretch, stretch, "");
 }
 
 const Shape<Saved>& saved_shape() {
@@ -298,24 +304,28 @@ Result<Plan> make_plan(const PlanRequest& request, const Reader& reader) {
     if (!entry.clients) entry.clients = clients_for(entry);
   }
   const Located<std::uint64_t> drawn = {request.drawn_seed, Source::said("drawn for this run")};
-  return Plan{.name = std::move(scenario.name),
-              .about = std::move(scenario.about),
-              .family = file.family,
-              .file = file.shown,
-              .stack = std::move(read.stack),
-              .load = std::move(scenario.load),
-              .faults = std::move(scenario.faults),
-              .within_tolerance = scenario.within_tolerance,
-              .duration = scenario.duration,
-              .settle = scenario.settle,
-              .checks = std::move(scenario.checks),
-              .broken = std::move(scenario.broken),
-              .seed = scenario.seed.value_or(drawn),
-              .timeouts = scenario.timeouts,
-              .fails_when = std::move(scenario.fails_when),
-              .is_broken = request.variant == Variant::kBroken,
-              .skip_invariants = std::move(scenario.skip_invariants),
-              .known_defects = std::move(scenario.known_defects)};
+  Plan plan{.name = std::move(scenario.name),
+            .about = std::move(scenario.about),
+            .family = file.family,
+            .file = file.shown,
+            .stack = std::move(read.stack),
+            .load = std::move(scenario.load),
+            .faults = std::move(scenario.faults),
+            .within_tolerance = scenario.within_tolerance,
+            .duration = scenario.duration,
+            .settle = scenario.settle,
+            .checks = std::move(scenario.checks),
+            .broken = std::move(scenario.broken),
+            .seed = scenario.seed.value_or(drawn),
+            .timeouts = scenario.timeouts,
+            .fails_when = std::move(scenario.fails_when),
+            .is_broken = request.variant == Variant::kBroken,
+            .skip_invariants = std::move(scenario.skip_invariants),
+            .known_defects = std::move(scenario.known_defects)};
+  if (!request.stretches || !has_slower_stack(plan, reader.vocabulary())) return plan;
+  // A file may have a valid stack only with its overrides.
+  const auto written = read_stack(CHAMBER_TRY(requested_text(request)), file, {}, reader.vocabulary(), request.variant);
+  return fitted_to_stack(plan, written ? *written : plan.stack, reader.vocabulary());
 }
 
 std::vector<Setting> settings_of(const Plan& plan) {

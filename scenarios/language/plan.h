@@ -12,6 +12,12 @@
 
 namespace chamber::language {
 
+// What slower servers did to the scenario's times: see times/stretch.h.
+struct Stretch {
+  double factor = 1;  // 1: the servers are slower, and the times stay
+  std::string why = {};
+};
+
 struct Plan {
   Located<std::string> name;
   Located<std::string> about;
@@ -31,6 +37,7 @@ struct Plan {
   bool is_broken = false;               // this is that variant: fails_when->checks must fail
   std::vector<SkippedInvariant> skip_invariants = {};
   std::vector<KnownDefect> known_defects = {};
+  std::optional<Stretch> stretch = {};
 };
 
 struct PlanRequest {
@@ -41,6 +48,7 @@ struct PlanRequest {
   std::uint64_t drawn_seed = 0;  // the seed when neither the scenario nor an override has one
   // The catalogue's folders, in which `extends` looks when the file's own tree has no such file: Catalogue::request().
   std::vector<std::filesystem::path> scenarios = {};
+  bool stretches = true;  // false: the times stay as written, whatever timeouts the stack has
 };
 
 // Reads and resolves a scenario file; its name must be the scenario's, its folder is the family.

@@ -309,9 +309,10 @@ Result<ReadScenario> Reader::read(std::string_view text, const ScenarioFile& fil
 }
 
 Result<ResolvedStack> read_stack(std::string_view text, const ScenarioFile& file,
-                                 const std::vector<std::string>& overrides, const Vocabulary& vocabulary) {
+                                 const std::vector<std::string>& overrides, const Vocabulary& vocabulary,
+                                 Variant variant) {
   Mistakes mistakes;
-  const std::optional<Node> root = whole_text(text, file, overrides, Variant::kHealthy, mistakes);
+  const std::optional<Node> root = whole_text(text, file, overrides, variant, mistakes);
   if (!root) return tl::unexpected(mistakes.error());
   const Node* const stack = root->find("stack");
   if (stack == nullptr) mistakes.add(root->source, "there is no stack; write one, such as stack: production");

@@ -140,6 +140,7 @@ class Reader {
 
   [[nodiscard]] Result<ReadScenario> read(std::string_view text, const ScenarioFile& file,
                                           const std::vector<std::string>& overrides, Variant variant) const;
+  [[nodiscard]] const Vocabulary& vocabulary() const { return vocabulary_; }
 
  private:
   const Vocabulary& vocabulary_;
@@ -148,7 +149,8 @@ class Reader {
 
 // Only its stack, which decides what else it may say.
 [[nodiscard]] Result<ResolvedStack> read_stack(std::string_view text, const ScenarioFile& file,
-                                               const std::vector<std::string>& overrides, const Vocabulary& vocabulary);
+                                               const std::vector<std::string>& overrides, const Vocabulary& vocabulary,
+                                               Variant variant = Variant::kHealthy);
 
 // harness/schemas/scenario.json as it should be; and part.json, of files that others extend, which refers to it.
 [[nodiscard]] std::string scenario_schema(const Vocabulary& vocabulary);

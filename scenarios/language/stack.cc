@@ -230,6 +230,7 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
       component.version = written->second.version.value_or(component.version);
       for (const auto& [name, setting] : written->second.settings.all()) component.settings.set(name, setting);
     }
+    if (spec.timing && spec.timing->adjust_defaults != nullptr) spec.timing->adjust_defaults(component.settings);
     if (const std::string broken = spec.rule ? spec.rule(component) : ""; !broken.empty()) {
       // A message that starts with a path into a map, such as "parameters.port", points at that map.
       const auto* const map = component.settings.find(broken.substr(0, broken.find('.')));

@@ -57,6 +57,20 @@ struct OperatorChoice {
   std::vector<std::string> provides;  // components that come from the operator if the stack has them
 };
 
+// What a component's settings make of a failover.
+struct FailoverTimes {
+  Duration detection;  // until a lost node is noticed
+  Duration whole;
+  std::string about;  // "Patroni's ttl is 20 s and its loop_wait 1 s"
+};
+
+// A scenario's times follow it: times/stretch.h.
+struct FailoverTiming {
+  std::vector<std::string> settings;  // its timeouts; the first decides FailoverTimes::detection
+  FailoverTimes (*times)(const Parameters& settings);
+  void (*adjust_defaults)(Parameters& settings) = nullptr;  // to the server's version
+};
+
 struct ComponentSpec {
   std::string name;
   std::string doc;
@@ -83,6 +97,7 @@ struct ComponentSpec {
   bool tells_time = false;                         // Component::time_of() works, which proves clock skew
   bool monitors = false;                           // it is an AlertSource and watches all the others
   std::optional<Declaration> declaration = {};     // of a team's own service
+  std::optional<FailoverTiming> timing = {};
 };
 
 struct TargetSpec {

@@ -1,8 +1,8 @@
 // Histories of broken systems, judged by the plans of shipped scenarios.
 #include <gmock/gmock.h>
 
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/mutants/test_runs.h"
-#include "scenarios/runner/stretch.h"
 
 namespace chamber::mutants {
 namespace {

@@ -10,8 +10,8 @@
 #include "harness/cell/target_list.h"
 #include "harness/session/attach/admission.h"
 #include "harness/session/platform/platform_fit.h"
+#include "harness/session/real_timing.h"
 #include "scenarios/runner/broken_parts.h"
-#include "scenarios/runner/stretch.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -160,13 +160,11 @@ std::string why_not_attached(const AttachedPlatform& platform, language::Plan pl
     const std::string component = component_named_by(*load.workload);
     if (platform.find(component) == nullptr) return fmt::format("the load {}: {}", *load.name(), why_absent(component));
   }
-  double slower = 1;
   for (const FoundComponent* const found : tested_by(team, plan)) {
     if (!found->missing.empty())
       return fmt::format("your {} is not complete: {}", found->component, fmt::join(found->missing, "; "));
-    slower = std::max(slower, found->slower);
   }
-  if (times == PlanTimes::kAsWritten && slower > 1) plan = stretched(plan, slower, "the platform");
+  if (times == PlanTimes::kAsWritten) plan = stretched_for(team, std::move(plan));
   return why_beyond_limits(platform.cluster.file.limits, plan);
 }
 

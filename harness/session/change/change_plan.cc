@@ -39,7 +39,8 @@ Result<language::Plan> make_change_plan(const ChangePlanRequest& request) {
                                                          .text = text.dump(),
                                                          .overrides = request.overrides,
                                                          .drawn_seed = request.seed,
-                                                         .scenarios = request.scenarios},
+                                                         .scenarios = request.scenarios,
+                                                         .stretches = false},
                                                         language::standard_vocabulary()));
   plan.faults.clear();
   std::erase_if(plan.checks, is_about_own_faults);

@@ -13,7 +13,7 @@
 //   {"do": "judge", …}  the same without load and faults: the bring-up, as far as it was made, is judged
 //       both with one descriptor, of the plan's JSON, and if another follows, of the folder for what the run leaves,
 //       which is the cell's own otherwise
-//   {"do": "env"}, {"do": "status"}
+//   {"do": "env"}, {"do": "status"}, {"do": "stack"}
 //   {"do": "exec", "node": name, "arguments": […]} with three descriptors
 //   {"do": "detach"}    the cell outlives the connection that made it
 //   {"do": "mask_logs"} removes secrets from the logs, before the owner kills the cell

@@ -65,6 +65,7 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
   if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
   if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
   if (what == "status") return status();
+  if (what == "stack") return json{{"done", true}, {"stack", to_json(platform_->stack())}};
   if (what == "try") return try_service(*platform_, tell, request.at("service"), stop);
   if (what == "exec") return exec(message);
   if (what == "down") return down();

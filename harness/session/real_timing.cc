@@ -1,0 +1,60 @@
+#include "harness/session/real_timing.h"
+
+#include "fixtures/registry/registry.h"
+#include "fixtures/servers/locate.h"
+#include "harness/session/platform/platform_fit.h"
+#include "scenarios/language/invariant.h"
+#include "scenarios/language/times/stretch.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+
+language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan) {
+  const auto tested = tested_by(platform, plan);
+  if (tested.empty()) return plan;
+  const FoundComponent& slowest = *std::ranges::max(tested, {}, &FoundComponent::slower);
+  plan = language::stretched(std::move(plan), slowest.slower, slowest.why_slower);
+  for (const FoundComponent* const found : tested) {
+    const auto& adoption = find_definition(definitions(), found->component)->adoption;
+    if (!adoption || adoption->long_outage == nullptr) continue;
+    const Duration outage = adoption->long_outage(*found, plan);
+    if (outage > Duration::zero()) plan = language::outlasting(std::move(plan), outage);
+  }
+  return plan;
+}
+
+Result<std::vector<std::string>> installed_version_overrides(const Stack& stack, const GivenServers& given) {
+  const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.given = given;
+  std::vector<std::string> overrides;
+  for (const auto& [component, instance] : stack.instances) {
+    for (const std::string& server : language::standard_vocabulary().component(component)->version_settings) {
+      const auto has_it = [&](const ServerNeed& need) { return std::ranges::count(need.names, server) > 0; };
+      if (stack.versions.contains(server) || std::ranges::none_of(instance.servers, has_it)) continue;
+      const auto found = servers::locate(catalogue, server, surroundings);  // require_servers() reports a missing one
+      if (found && found->version != CHAMBER_TRY(catalogue.find(server)).pinned)
+        overrides.push_back(fmt::format("stack.{}.{}={}", component, server, found->version));
+    }
+  }
+  return overrides;
+}
+
+std::vector<std::string> cell_timing_overrides(const language::ResolvedStack& asked, const Stack& cell) {
+  std::vector<std::string> overrides;
+  for (const language::ResolvedComponent& component : asked.components) {
+    const auto& timing = language::standard_vocabulary().component(component.name)->timing;
+    const auto there = cell.instances.find(component.name);
+    if (!timing || there == cell.instances.end()) continue;
+    if (timing->times(there->second.settings).whole == timing->times(component.settings).whole) continue;
+    for (const std::string& name : timing->settings) {
+      const auto* const written = component.settings.find(name);
+      const std::string value = language::text_of(there->second.settings, name);
+      if ((written == nullptr || written->source.is_default()) && value != language::text_of(component.settings, name))
+        overrides.push_back(fmt::format("stack.{}.{}={}", component.name, name, value));
+    }
+  }
+  return overrides;
+}
+
+}  // namespace chamber

@@ -1,0 +1,14 @@
+// What a reader must know to compare a run's times with those of another system: stretched times and old servers.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/run/report.h"
+
+namespace chamber {
+
+// Whole sentences, for every format of a report. A component lists its old versions in old_versions.yaml.
+[[nodiscard]] std::vector<std::string> run_notes(const Report& report);
+
+}  // namespace chamber

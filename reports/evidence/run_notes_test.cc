@@ -1,0 +1,36 @@
+#include "reports/evidence/run_notes.h"
+
+#include <gmock/gmock.h>
+
+#include "reports/run/render.h"
+
+namespace chamber {
+namespace {
+
+Report report_with_patroni(const std::string& version) {
+  Report report;
+  report.record.engines = {{"postgres", "postgresql+patroni", "15.20 + " + version, "PATH", {}}};
+  return report;
+}
+
+TEST(RunNotes, AreInEveryFormat) {
+  Report report = report_with_patroni("3.1.2");
+  report.plan.stretch_note = "Twice as long";
+  for (const std::string& text : {verdict_table(report, {}), render_html(report), render_markdown(report),
+                                  render_junit(report), render_json(report)}) {
+    EXPECT_THAT(text, testing::HasSubstr("is an old version"));
+    EXPECT_THAT(text, testing::HasSubstr("Twice as long"));
+  }
+}
+
+TEST(RunNotes, SayNothingOfACurrentPatroniOrOfATeamsOwn) {
+  EXPECT_THAT(run_notes(report_with_patroni("4.1.6")), testing::IsEmpty());
+  Report report = report_with_patroni("3.1.2");
+  report.record.platform = RunRecord::Platform{.file = "platform.yaml"};
+  EXPECT_THAT(run_notes(report), testing::IsEmpty());
+  report.record.changed_defaults = {{"Patroni", "ttl", "8", "30", ""}};
+  EXPECT_THAT(run_notes(report), testing::SizeIs(1));
+}
+
+}  // namespace
+}  // namespace chamber

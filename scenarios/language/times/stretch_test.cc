@@ -1,0 +1,169 @@
+#include "scenarios/language/times/stretch.h"
+
+#include <gmock/gmock.h>
+
+#include "scenarios/language/catalogue.h"
+#include "scenarios/language/invariant.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+TEST(Stretch, TimesOfFaultsAndTheWholeAreLonger) {
+  const language::PlanRequest request{.file = "x.yaml", .text = R"(
+name: x
+about: A leader is lost.
+stack: {vault: 3}
+load: [{workload: vault.register, rate: 50/s, timeout: 2s}]
+faults:
+  - {at: 4s, do: kill, target: vault.leader, for: 10s}
+  - {at: 20s, do: vault.step-down}
+duration: 25s
+checks: [{linearizable: vault.register}]
+)"};
+  const auto plan = language::make_plan(request, language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  const language::Plan longer = stretched(*plan, 26.0 / 6.0, "its time-outs are five times ours");
+  EXPECT_EQ(longer.faults[0].at.value, std::chrono::milliseconds(17333));
+  EXPECT_EQ(longer.faults[0].length->value, std::chrono::milliseconds(43333));
+  EXPECT_FALSE(longer.faults[1].length);
+  EXPECT_EQ(longer.duration.value, std::chrono::milliseconds(108333));
+  EXPECT_THAT(longer.duration.source.text(), testing::HasSubstr("× 4.3: its time-outs"));
+  EXPECT_EQ(longer.load[0].timeout.value, std::chrono::seconds(2));
+}
+
+TEST(Stretch, LimitsThatAreWrittenAsDurationsFollow) {
+  const auto plan =
+      language::make_plan({.file = "scenarios/failover/vault-quorum-lost-and-back.yaml",
+                           .overrides = {"checks=[{outage: vault.register, at_most: 16s, total: raft.election_budget}, "
+                                         "{latency: vault.register, p99: 1s}]",
+                                         "fails_when.checks=[outage]"}},
+                          language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  const language::Plan longer = stretched(*plan, 4, "slower");
+  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("at_most")->fixed, std::chrono::seconds(64));
+  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("total")->name, "raft.election_budget");
+  EXPECT_EQ(*longer.checks[1].parameters.get<Duration>("p99"), std::chrono::seconds(1));
+}
+
+constexpr const char* kPatroni4 = "stack.postgres.patroni=4.1.5";
+
+Result<language::Plan> failover_plan(const std::string& name, std::vector<std::string> overrides) {
+  return language::make_plan({.file = "scenarios/failover/" + name + ".yaml", .overrides = std::move(overrides)},
+                             language::standard_vocabulary());
+}
+
+// One fault of 10 s.
+language::Plan plan_with_stack(const std::string& stack, std::vector<std::string> overrides,
+                               const std::string& target = "postgres.primary") {
+  const std::string text =
+      "{name: x, about: A node is lost., stack: {" + stack +
+      "}, load: [{workload: postgres.append, rate: 5/s}], faults: [{at: 2s, do: kill, target: " + target +
+      ", for: 10s}], duration: 20s, checks: [{no_lost_acks: postgres.append}]}";
+  return language::make_plan({.file = "x.yaml", .text = text, .overrides = std::move(overrides)},
+                             language::standard_vocabulary())
+      .value();
+}
+
+double fault_seconds(const language::Plan& plan) {
+  return seconds(**plan.faults.at(0).length);
+}
+
+TEST(Stretch, Patroni4RaisesTheDefaultTtlAndSaysWhy) {
+  const language::Plan plan = failover_plan("postgres-switchover", {kPatroni4}).value();
+  const auto* const ttl = plan.stack.find("postgres")->settings.find("ttl");
+  EXPECT_EQ(to_text(ttl->value), "20s");
+  EXPECT_EQ(ttl->source.text(), "Patroni 4.1.5 takes no ttl below 20 s");
+  EXPECT_EQ(stretch_note(language::plan_from_json(to_json(plan).dump(), "plan.json").value()),
+            "The scenario's times are 2.5 times as long: Patroni's ttl is 20 s and its loop_wait 1 s.");
+}
+
+TEST(Stretch, ATtlThatPatroni4WouldRaiseIsRefused) {
+  for (const char* const ttl :
+       {"stack.postgres.ttl=8s", "stack.postgres.ttl=19s", "stack.postgres.patroni_config.ttl=8"}) {
+    EXPECT_TRUE(failover_plan("postgres-switchover", {ttl})) << ttl;
+    const auto refused = failover_plan("postgres-switchover", {kPatroni4, ttl});
+    ASSERT_FALSE(refused) << ttl;
+    EXPECT_EQ(refused.error().kind(), ErrorKind::kInput);
+    EXPECT_THAT(refused.error().message(), testing::HasSubstr("takes no ttl below 20 s"));
+  }
+}
+
+TEST(Stretch, FollowsTheTimeoutThatGrewMost) {
+  EXPECT_EQ(fault_seconds(plan_with_stack("postgres: {nodes: 3, patroni: 4.1.5}", {})), 25);
+  EXPECT_EQ(fault_seconds(plan_with_stack("postgres: 3", {kPatroni4}, "dcs.majority")), 25);
+  EXPECT_EQ(fault_seconds(plan_with_stack("postgres: 3", {"stack.postgres.patroni_config={ttl: 30, loop_wait: 10}"})),
+            43.333);
+  EXPECT_EQ(
+      fault_seconds(plan_with_stack("postgres: 3, vault: 3", {"stack.vault.performance_multiplier=5"}, "vault.leader")),
+      43.333);
+  EXPECT_FALSE(plan_with_stack("postgres: 3", {"stack.postgres.ttl=7s"}).stretch);
+  EXPECT_FALSE(plan_with_stack("postgres: 3, vault: 3", {kPatroni4}, "vault.leader").stretch);
+}
+
+TEST(Stretch, TimesThatWereWrittenForATimeoutStay) {
+  for (const char* const stack : {"postgres: {nodes: 3, ttl: 20s}", "postgres: {nodes: 3, patroni_config: {ttl: 30}}"})
+    EXPECT_FALSE(plan_with_stack(stack, {kPatroni4}).stretch) << stack;
+  for (const language::Plan& plan : {plan_with_stack("postgres: {nodes: 3, ttl: 20s}", {"stack.postgres.ttl=40s"}),
+                                     plan_with_stack("postgres: 3", {kPatroni4, "faults[0].for=10s"})}) {
+    EXPECT_EQ(fault_seconds(plan), 10);
+    EXPECT_THAT(stretch_note(plan), testing::HasSubstr("are not stretched"));
+  }
+}
+
+TEST(Stretch, APlatformAndAStackDoNotMultiply) {
+  const language::Plan plan = plan_with_stack("postgres: 3", {kPatroni4});
+  EXPECT_EQ(fault_seconds(stretched(plan, 2, "a platform")), 25);
+  EXPECT_EQ(fault_seconds(stretched(plan, 4, "a platform")), 40);
+}
+
+TEST(Stretch, TheLoadOutlastsALongOutage) {
+  const language::Plan plan = plan_with_stack("postgres: 3", {});
+  EXPECT_EQ(seconds(*outlasting(plan, std::chrono::seconds(5)).duration), 20);
+  EXPECT_EQ(seconds(*outlasting(plan, std::chrono::seconds(200)).duration), 212);
+}
+
+// The faults that must last until Patroni's lock expires, because a check expects a new holder or a demotion.
+std::vector<language::FaultEntry> faults_that_await_the_lock(const language::Plan& plan) {
+  std::vector<language::FaultEntry> faults;
+  for (const language::FaultEntry& fault : plan.faults) {
+    if (!fault.length || !fault.target || fault.parameters.find("to") != nullptr) continue;
+    const auto awaits = [&](const language::CheckEntry& check) {
+      if (!check.subject->starts_with("postgres.")) return false;
+      if (check.kind == "refused") return (*fault.target)->starts_with("dcs.");
+      return check.kind == "roles_changed" && *check.subject == **fault.target &&
+             check.parameters.find("within") == nullptr;
+    };
+    if (std::ranges::any_of(plan.checks, awaits)) faults.push_back(fault);
+  }
+  return faults;
+}
+
+void expect_faults_outlast_the_lock(const std::vector<std::string>& overrides) {
+  const language::Reader reader(language::standard_vocabulary());
+  const auto catalogue = language::Catalogue::open().value();
+  int tested = 0;
+  for (const language::CatalogueEntry& entry : catalogue.entries()) {
+    const std::string name = entry.family + "/" + entry.name;
+    language::PlanRequest request = catalogue.request(name).value();
+    const language::Plan written = language::make_plan(request, reader).value();
+    if (faults_that_await_the_lock(written).empty()) continue;
+    if (language::text_of(written.stack.find("postgres")->settings, "manager") == "cloudnative-pg") continue;
+    request.overrides = overrides;
+    const language::Plan plan = language::make_plan(request, reader).value();
+    const language::Parameters& settings = plan.stack.find("postgres")->settings;
+    const Duration failover = *settings.get<Duration>("ttl") + 2 * *settings.get<Duration>("loop_wait");
+    for (const language::FaultEntry& fault : faults_that_await_the_lock(plan))
+      EXPECT_GT(seconds(**fault.length), seconds(failover)) << name << ": " << fault.name();
+    ++tested;
+  }
+  EXPECT_GE(tested, 11);
+}
+
+TEST(Stretch, NoBuiltInFaultEndsBeforePatroni4FailsOver) {
+  expect_faults_outlast_the_lock({kPatroni4});
+  expect_faults_outlast_the_lock({kPatroni4, "stack.postgres.ttl=30s", "stack.postgres.loop_wait=10s"});
+}
+
+}  // namespace
+}  // namespace chamber
