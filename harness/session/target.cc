@@ -99,7 +99,9 @@ Result<std::string> Target::why_not_on_platform(const language::Plan& plan) cons
 
 Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const {
   CHAMBER_CHECK(require_platform());
-  const TeamPlatform team = is_attached_ ? CHAMBER_TRY(attached())->team() : foreseen_.value_or(TeamPlatform());
+  TeamPlatform team = is_attached_ ? CHAMBER_TRY(attached())->team() : foreseen_.value_or(TeamPlatform());
+  const auto built_in = BuiltInOperator::of(CHAMBER_TRY(language::cell_stack(plan)));
+  if (built_in && team.components.empty()) team = CHAMBER_TRY(built_in->foresee());
   std::vector<std::string> names;
   for (const FoundComponent* const found : tested_by(team, plan)) {
     const auto lacks_of = find_definition(definitions(), found->component)->adoption->lacks;

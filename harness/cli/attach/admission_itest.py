@@ -11,7 +11,6 @@ from typing import Any
 
 ATTACH_FILE = """\
 attach: {context: mock, home: {namespace: chamber, uid: u-1}, namespaces: [team], image: example/chamber:1, faults: pod}
-postgres: {failover: 30s}
 """
 # It answers a GET with the file that has the last part of the path as its name.
 KUBECTL = """\
@@ -91,6 +90,18 @@ class Admission(unittest.TestCase):
         self.write_pods("/audit")
         self.expect_refusal("is on no volume")
         self.expect(3, "not run: no fault can be injected", "chaos", "--for", "2m", "--on", "staging.yaml")
+
+    def test_released_grants_allow_all_but_the_switchover(self) -> None:
+        command = ("run", "postgres-switchover", "--on", "staging.yaml", "--plan-only")
+        self.expect(3, "patch clusters/status.*chamber attach grants", *command)
+        self.write("chamber-data", metadata={"labels": {"app.kubernetes.io/managed-by": "chamber-grants"}})
+        self.expect(0, "postgres.switchover", *command)
+
+    def test_chaos_draws_a_synchronous_standby_only_if_there_is_one(self) -> None:
+        command = ("chaos", "--for", "20m", "--seed", "1", "--on", "staging.yaml", "--plan-only")
+        self.expect(0, "postgres.sync", *command)
+        self.write("clusters", items=[named("main", spec={"instances": 3})])
+        self.assertNotIn("postgres.sync", self.expect(0, "postgres.primary", *command))
 
     def test_nothing_can_be_run_while_runs_are_blocked(self) -> None:
         self.write("chamber-stop", data={"all": "postgres-1 needs a person"})
