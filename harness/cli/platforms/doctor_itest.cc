@@ -52,7 +52,7 @@ TEST_P(PlatformCase, HasItsExpectedResult) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 30), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 33), testing::PrintToStringParamName());
 
 using BeforeACluster = RepositoryTest;
 

@@ -59,6 +59,17 @@ std::string why_level_refused(const AttachedPlatform& platform, attach::Level le
       standard->second, name_space);
 }
 
+std::string why_right_missing(const AttachedPlatform& platform, const std::string& kind, const FoundComponent& found) {
+  const Connection* const connection = connection_of(found.component);
+  if (connection == nullptr || platform.grants.why_no_action_rights.empty()) return "";
+  for (const ActionRight& right : connection->rights) {
+    if (right.action != kind || right.manager != found.manager) continue;
+    return fmt::format("it needs the right to {} {}/{}, and {}", right.verb, right.resource, right.subresource,
+                       platform.grants.why_no_action_rights);
+  }
+  return "";
+}
+
 bool is_one_node(const std::string& target, std::size_t nodes) {
   if (targets_in(target).size() > 1) return false;
   if (nodes == 1 || target.ends_with(".one") || target.find('.') == std::string::npos) return true;
@@ -146,6 +157,7 @@ std::string why_fault_refused(const AttachedPlatform& platform, const std::strin
   const FoundComponent* const found = platform.find(component);
   if (found == nullptr) return why_absent(component);
   if (std::string why = why_level_refused(platform, *level, *found); !why.empty()) return why;
+  if (std::string why = why_right_missing(platform, kind, *found); !why.empty()) return why;
   return why_not_admitted(platform.survey, *found, kind);
 }
 
