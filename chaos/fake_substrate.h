@@ -87,12 +87,16 @@ class FakePods final : public Pods, public Hosts {
     return true;
   }
   Result<int> may_go(const std::string&) override { return may.load(); }
-  Result<void> await_gone(const std::string&, const std::string&, Deadline) override { return {}; }
+  Result<void> await_gone(const std::string&, const std::string&, Deadline, const std::stop_token&) override {
+    return {};
+  }
   Result<std::vector<ContainerStatus>> containers(const std::string& node) override {
     return std::vector<ContainerStatus>{{sidecar_of(node), "", true}};
   }
   std::function<Restarts(const std::string&)> sidecar_of = [](const std::string&) { return Restarts(); };
-  Result<void> await_successor(const std::string&, const std::string&, Deadline) override { return {}; }
+  Result<void> await_successor(const std::string&, const std::string&, Deadline, const std::stop_token&) override {
+    return {};
+  }
   // One whose place is nowhere while its host takes no pods.
   Result<std::string> host_of(const std::string& node) override {
     if (spread && node == "vault-1") return std::string("host-2");

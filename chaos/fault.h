@@ -56,6 +56,7 @@ struct FaultRequest {
   Upgrade upgrade = {};                        // upgrade: the targets in this order
   std::string program = {};                    // crash, pause: whom it hurts; empty for pause: every process
   bool is_restarted = false;                   // crash: something outside the targets restarts their server
+  std::stop_token stop = {};                   // the run's: it ends the wait for a pod's grace period
 };
 
 // A parameter that chaos draws: a whole number with its unit, or one of some words. Written as in a scenario.

@@ -12,7 +12,7 @@
 namespace chamber {
 namespace {
 
-// What a busy machine takes to make a pod. The substrate adds the old pod's grace period.
+// What a busy machine takes to end or make a pod, besides the pod's grace period.
 constexpr Duration kSuccessor = std::chrono::seconds(60);
 constexpr Duration kEvictAgain = std::chrono::seconds(1);
 
@@ -77,7 +77,7 @@ class PodFault : public Fault {
     Result<void> outcome;  // a pod that does not come must not keep the others down
     for (const Gone& pod : all_) {
       if (!pod.goes) continue;
-      Result<void> started = pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor));
+      Result<void> started = pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor), request().stop);
       if (started) started = start_again(substrate_, pod.node, pod.ran);
       if (outcome) outcome = std::move(started);
     }
@@ -225,7 +225,7 @@ class Drain final : public Cordon {
     }
     for (Gone& pod : all()) pod.goes = CHAMBER_TRY(pods().evict(pod.node));
     for (const Gone& pod : all()) {
-      if (pod.goes) CHAMBER_CHECK(pods().await_gone(pod.node, pod.uid, Deadline::in(kSuccessor)));
+      if (pod.goes) CHAMBER_CHECK(pods().await_gone(pod.node, pod.uid, Deadline::in(kSuccessor), request().stop));
     }
     return {};
   }

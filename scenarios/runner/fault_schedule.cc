@@ -300,7 +300,8 @@ Result<std::unique_ptr<Fault>> FaultSchedule::make(const language::FaultEntry& e
     for (const auto& [name, value] : entry.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
     return request_.platform.make_action(action);
   }
-  FaultRequest wanted{.kind = *entry.kind, .targets = nodes, .time_to_live = length + kTimeToLiveSlack};
+  FaultRequest wanted{
+      .kind = *entry.kind, .targets = nodes, .time_to_live = length + kTimeToLiveSlack, .stop = request_.stop};
   if (*entry.kind == kBreakNames) wanted.names = name_trouble(CHAMBER_TRY(entry.parameters.get<std::string>("how")));
   if (*entry.kind == kLimitMemory) {
     const document::ByteSize leaves = CHAMBER_TRY(entry.parameters.get<document::ByteSize>("leaves"));

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -51,12 +52,15 @@ class Pods {
   virtual Result<bool> evict(const std::string& node) = 0;
   // How many pods of its component the PodDisruptionBudget lets go now.
   virtual Result<int> may_go(const std::string& node) = 0;
-  // Waits until the pod with this uid is gone. Its grace period is added to the deadline.
-  virtual Result<void> await_gone(const std::string& node, const std::string& uid, Deadline deadline) = 0;
+  // Waits until the pod with this uid is gone. After the deadline it still has its grace period, unless `stop` ends
+  // that.
+  virtual Result<void> await_gone(const std::string& node, const std::string& uid, Deadline deadline,
+                                  const std::stop_token& stop) = 0;
   // The Kubernetes node that the pod is on; empty while it waits for one.
   virtual Result<std::string> host_of(const std::string& node) = 0;
   // After await_gone(), a pod with another uid has the same time again to get its containers.
-  virtual Result<void> await_successor(const std::string& node, const std::string& uid, Deadline deadline) = 0;
+  virtual Result<void> await_successor(const std::string& node, const std::string& uid, Deadline deadline,
+                                       const std::stop_token& stop) = 0;
   // What stands under this key of a Secret.
   virtual Result<std::string> secret(const std::string& name_space, const std::string& name,
                                      const std::string& key) = 0;
