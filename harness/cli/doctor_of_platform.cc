@@ -2,10 +2,12 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <span>
 
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
@@ -27,11 +29,13 @@ using nlohmann::json;
 struct Prospects {
   std::map<std::string, std::vector<std::string>> by_reason;  // why they cannot run; under "" those that can
   bool tests_platform = false;
+  bool is_attached = false;
 };
 
 Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
   platform.whole = true;  // promise nothing on what may or may not come
   Prospects all;
+  all.is_attached = target.is_attached();
   std::string blocked;
   if (target.is_attached()) blocked = CHAMBER_TRY(CHAMBER_TRY(target.attached())->cluster.home().stops()).all;
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
@@ -90,7 +94,39 @@ void print_clues(const char* label, const std::vector<Clue>& clues) {
   for (const Clue& clue : clues) std::puts(fmt::format("{:8} {} ({})", label, clue.fact, clue.seen_in).c_str());
 }
 
-void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects) {
+// Most reasons are of a few kinds and ask nothing of the user. Any other is returned as it is.
+std::string kind_of_reason(const std::string& reason) {
+  static const std::map<std::string, std::vector<std::string>> kPhrases{
+      {"about other components than yours",
+       {"the verdict would be about", "it tests no component", "has no build of it", "would hit the built-in"}},
+      {"for settings or parts that only the built-in servers have",
+       {"that chamber sets up", "does not reconfigure", "only among built-in", "as its DCS", ", which your "}},
+      {"for more nodes than yours", {"has too few nodes", "that survives the loss of a node"}},
+      {"about upgrades, which `chamber change` tests", {"which has one version"}}};
+  for (const auto& [kind, phrases] : kPhrases) {
+    if (std::ranges::any_of(phrases, [&](const std::string& one) { return reason.find(one) != std::string::npos; }))
+      return kind;
+  }
+  return reason;
+}
+
+void print_not_run(const Prospects& prospects, bool in_full) {
+  constexpr std::size_t kExamples = 2;
+  std::map<std::string, std::vector<std::string>> groups;
+  for (const auto& [reason, names] : prospects.by_reason) {
+    if (reason.empty()) continue;
+    std::vector<std::string>& group = groups[in_full ? reason : kind_of_reason(reason)];
+    group.insert(group.end(), names.begin(), names.end());
+  }
+  for (const auto& [reason, names] : groups) {
+    const std::size_t shown = in_full ? names.size() : std::min(names.size(), kExamples);
+    const std::string more = shown == names.size() ? "" : fmt::format(" and {} more", names.size() - shown);
+    std::puts(fmt::format("not run: {}: {}{}", reason, fmt::join(std::span(names).first(shown), ", "), more).c_str());
+  }
+  if (!in_full && !groups.empty()) std::puts("--verbose gives the reason for each scenario");
+}
+
+void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects, bool verbose) {
   print_clues("found", found_in(platform));
   print_clues("changed", platform.changes);
   print_clues("warning", platform.remarks);
@@ -101,9 +137,8 @@ void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects) {
                   .c_str());
   }
   std::puts("");
-  for (const auto& [why_not, names] : prospects.by_reason) {
-    if (!why_not.empty()) std::puts(fmt::format("not run: {}: {}", why_not, fmt::join(names, ", ")).c_str());
-  }
+  // On a running platform the owner must see which scenario each safety rule refuses.
+  print_not_run(prospects, verbose || prospects.is_attached);
   if (const auto can = prospects.by_reason.find(""); can != prospects.by_reason.end()) {
     std::puts(fmt::format("\ncan be run: {}", fmt::join(can->second, ", ")).c_str());
   }
@@ -169,7 +204,7 @@ int doctor_of_platform(const CommonOptions& options, const DoctorOptions& doctor
   if (options.json) {
     print_diagnosis_json(platform, prospects, examined ? json::array() : json::array({examined.error().message()}));
   } else if (!platform.file.empty()) {
-    print_diagnosis(platform, prospects);
+    print_diagnosis(platform, prospects, options.verbose);
   }
   std::fflush(stdout);
   return examined ? 0 : report_error(examined.error());

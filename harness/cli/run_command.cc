@@ -80,6 +80,7 @@ Result<PlanRunEnd> run_in_cell(const PlanRun& asked, const std::string& in, Prog
     const Fd plan_text = CHAMBER_TRY(plan_file(run.plan));
     CHAMBER_TRY(connection.command(run_message(run, folder.path(), wall_time_utc()),
                                    [&](const json& event) { progress.event(event); }, {plan_text.get(), opened.get()}));
+    note_failed_jobs(cell, run);
     return {};
   }();
   break_clean_up(folder.path(), run.plan);

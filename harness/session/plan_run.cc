@@ -8,7 +8,10 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/kubernetes/api/objects.h"
+#include "fixtures/kubernetes/discovery/failed_jobs.h"
 #include "fixtures/platform/platform.h"
+#include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/base/random.h"
 #include "harness/base/whole_file.h"
 #include "harness/session/attach/attached_run.h"
@@ -92,6 +95,22 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
   return {};
 }
 
+void note_failed_jobs(const fs::path& cell, PlanRun& run) {
+  if (!run.platform || interrupted()) return;
+  std::vector<Clue> warnings;
+  for (const auto& fact : run.platform->remarks) warnings.push_back({fact.text, fact.seen_in, fact.affects});
+  const Result<void> looked = [&]() -> Result<void> {
+    const auto api = CHAMBER_TRY(kubernetes::objects_from_kubeconfig(cell / kind::kKubeconfig));
+    kubernetes::update_job_warnings(CHAMBER_TRY(kubernetes::take_inventory(*api, {})), true, warnings);
+    return {};
+  }();
+  if (!looked) {
+    warnings.push_back({"the Jobs could not be examined after the run: " + looked.error().message(), run.platform->file,
+                        kubernetes::kAffectsInstallation});
+  }
+  run.platform->remarks = facts_of(warnings);
+}
+
 void break_clean_up(const fs::path& folder, const language::Plan& plan) {
   if (*plan.broken != "clean_up_fails") return;
   fs::rename(folder / kLedger, folder / "ledger.lost");
@@ -144,7 +163,7 @@ Result<PlanRunEnd> conclude_run(const PlanRun& run, const fs::path& folder, cons
 Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   PlanRun run = asked;
   language::Plan& plan = run.plan;
-  const Stack stack = CHAMBER_TRY(language::cell_stack(plan));
+  Stack stack = CHAMBER_TRY(language::cell_stack(plan));
   if (run.change == nullptr && changes_platform(plan)) {
     return fail(ErrorKind::kInput,
                 "{} needs two revisions of a platform; run `chamber change`, as in the `command` of its run.json",
@@ -154,6 +173,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
       run.change != nullptr ? Target::of_revision(run.on, run.change->platform) : CHAMBER_TRY(Target::parse(run.on));
   if (target.is_attached()) return run_attached(run, *CHAMBER_TRY(target.attached()), progress);
   CHAMBER_CHECK(target.require_possible(plan));
+  if (target.platform()) stack = CHAMBER_TRY(target.stack_for(plan));
   const fs::path folder = run.out.empty() ? new_run_path(run.common.runs, *plan.name) : run.out;
   const std::string started = wall_time_utc();
   const std::string until = run.until.empty() ? "applications" : run.until;
@@ -170,6 +190,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
       TeamPlatform found = *cell->platform();
       if (run.change != nullptr) found.file = run.on;  // not its temporary copy
       CHAMBER_CHECK(adapt_to(found, run, progress));
+      stack = CHAMBER_TRY(language::cell_stack(plan));
     }
     CHAMBER_TRY(cell->open(stack, run.common.servers));
     const auto limit = std::chrono::duration_cast<std::chrono::seconds>(*plan.timeouts.start);
@@ -178,6 +199,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
     progress.brought_up(up.at("bring_up"));
     const Fd plan_text = CHAMBER_TRY(plan_file(plan));
     CHAMBER_TRY(cell->connection().command(run_message(run, run_folder, started), on_event, {plan_text.get()}));
+    note_failed_jobs(run_folder, run);
     return {};
   }();
   break_clean_up(run_folder, plan);

@@ -51,6 +51,10 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress);
 // …", when they can't carry it.
 Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& progress);
 
+// After the run, while the cell in this directory still exists: notes the platform's Jobs and hooks that did not
+// succeed.
+void note_failed_jobs(const std::filesystem::path& cell, PlanRun& run);
+
 // Adds the clean-up to the record, writes the reports as they will stay, and says what came out.
 Result<PlanRunEnd> conclude_run(const PlanRun& run, const std::filesystem::path& folder, const Result<void>& cleaned,
                                 Progress& progress);

@@ -110,6 +110,12 @@ Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const
   return names;
 }
 
+Result<Stack> Target::stack_for(language::Plan plan) const {
+  CHAMBER_CHECK(require_platform());
+  if (foreseen_ && foreseen_->whole) static_cast<void>(omit_built_in(*foreseen_, plan));
+  return language::cell_stack(plan);
+}
+
 Stack Target::to_supply(const Stack& asked) const {
   Stack stack = settled(definitions(), asked, substrate_->has(Capability::kPods));
   if (const auto built_in = BuiltInOperator::of(stack)) stack = built_in->to_supply(platform_.has_value());

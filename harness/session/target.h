@@ -44,6 +44,8 @@ class Target {
   [[nodiscard]] Result<std::string> why_not_on_platform(const language::Plan& plan) const;
   // The components, roles and actions of the plan's stack that the platform does not have.
   [[nodiscard]] Result<std::vector<std::string>> lacks(const language::Plan& plan) const;
+  // The plan's stack, without the built-in components that the platform is known not to need.
+  [[nodiscard]] Result<Stack> stack_for(language::Plan plan) const;
   // What this machine lacks for the stack, with what to do: servers; for kind Docker, images, memory, disk.
   Result<void> require_machine(const Stack& stack, const GivenServers& given) const;
   // Checks the machine and starts a cell.

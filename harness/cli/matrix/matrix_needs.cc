@@ -38,7 +38,7 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
   const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
   const Target& target = *CHAMBER_TRY(target_of(asked.on, targets));
   CHAMBER_CHECK(target.require_possible(asked.plan));
-  return target.require_machine(CHAMBER_TRY(language::cell_stack(asked.plan)), common.servers);
+  return target.require_machine(CHAMBER_TRY(target.stack_for(asked.plan)), common.servers);
 }
 
 void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std::set<std::string>& servers) {

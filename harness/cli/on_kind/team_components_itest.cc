@@ -126,6 +126,7 @@ TEST_F(TeamComponents, AMinioIsFoundAndServesOverAThinLink) {
       each(record.at("platform").at("found"), "text"),
       IsSupersetOf({"objectstore of minio/minio, helm/minio, 4 nodes", "clients go to files.storage.svc:9000"}));
   EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("minio/minio, helm/minio: 4 nodes"));
+  EXPECT_EQ(record.at("stack").at("components"), json({{"objectstore", 4}})) << "nothing needs the built-in Vault";
   EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("objectstore-")));
   EXPECT_THAT(passed_checks(), IsSupersetOf({"no_lost_acks objectstore.put_get", "availability objectstore.put_get",
                                              "faults proved", "nodes recovered"}));
@@ -143,7 +144,7 @@ load:
 duration: 8s
 checks: [{no_lost_acks: vault.register}, {no_lost_acks: objectstore.put_get}]
 )");
-  const Ended run = run_on("  - manifests: minio.yaml\n", {scenario});
+  const Ended run = run_on("  - manifests: minio.yaml\ntest_built_in: [vault]\n", {scenario});
   ASSERT_EQ(run.code, 0) << run.err << run.out;
   const json record = json_of(only_folder() / "run.json");
   EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("minio/minio, helm/minio: 4 nodes"));
@@ -206,6 +207,18 @@ checks: [{no_lost_acks: vault.register}, {no_lost_acks: objectstore.put_get}]
   EXPECT_THAT(origins_of(record, "objectstore"), ElementsAre("the MinIO image: 1 nodes"));
   EXPECT_THAT(passed_checks(), IsSupersetOf({"no_lost_acks vault.register", "no_lost_acks objectstore.put_get",
                                              "faults proved", "nodes recovered"}));
+}
+
+TEST_F(TeamComponents, AnUnsealerGetsTheRealSharesAndAFailedHookIsNamed) {
+  write_manifests("small_stores");
+  write_manifests("unsealer");
+  const Ended run =
+      run_on("  - manifests: small_stores.yaml\n  - manifests: unsealer.yaml\n", {"vault-unseals-unattended"});
+  if (starved(run)) CHAMBER_LACKS(run.out);
+  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  for (const std::string& text :
+       {run.out, text_of(only_folder() / "summary.md"), text_of(only_folder() / "report.html")})
+    EXPECT_THAT(text, HasSubstr("hook setup failed: its container script exited with code 7"));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 //
 //     # exit: 0           the exit code
 //     # prints: TEXT      a part of the output
+//     # omits: TEXT       no part of the output
 //     # can run: NAME     a scenario that is offered
 //     # not run: NAME     a scenario that is refused, by `chamber run` too
 #include <algorithm>
@@ -41,6 +42,7 @@ TEST_P(PlatformCase, HasItsExpectedResult) {
   EXPECT_THAT(expected("exit"), testing::ElementsAre(std::to_string(ended.code))) << ended.out << ended.err;
   ASSERT_THAT(expected("prints"), testing::Not(testing::IsEmpty()));
   for (const std::string& text : expected("prints")) EXPECT_THAT(ended.out + ended.err, HasSubstr(text));
+  for (const std::string& text : expected("omits")) EXPECT_THAT(ended.out + ended.err, testing::Not(HasSubstr(text)));
 
   const auto answer = nlohmann::json::parse(chamber({"--json", "doctor", "--on", file_of_case(), "--no-cluster"}).out);
   EXPECT_EQ(answer.at("errors").empty(), ended.code == 0);
@@ -52,7 +54,7 @@ TEST_P(PlatformCase, HasItsExpectedResult) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 33), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 41), testing::PrintToStringParamName());
 
 using BeforeACluster = RepositoryTest;
 
@@ -72,6 +74,15 @@ TEST_F(BeforeACluster, RunAndUpReportRenderErrorsAndUnknownPlatforms) {
     }
   }
   EXPECT_THAT(folders(), testing::IsEmpty());
+}
+
+TEST_F(BeforeACluster, ScenariosThatAreNotRunTakeAFewLines) {
+  for (const char* const name : {"14-one-vault-node", "18-cnpg-without-superuser", "40-secret-hides-a-script"}) {
+    const fs::path file = cases() / name / "platform.yaml";
+    const std::string out = doctor(file).out;
+    EXPECT_LE(std::ranges::count(out.substr(out.find("not run: ")), '\n'), 12) << out;
+    EXPECT_THAT(chamber({"doctor", "--on", file, "--no-cluster", "--verbose"}).out, HasSubstr("that chamber sets up"));
+  }
 }
 
 TEST_F(BeforeACluster, AMissingToolIsNamed) {

@@ -3,6 +3,7 @@
 
 #include <thread>
 
+#include "fixtures/kubernetes/discovery/failed_jobs.h"
 #include "fixtures/servers/surroundings.h"
 #include "fixtures/substrates/kind/cluster/cluster.h"
 #include "fixtures/substrates/kind/cluster/cluster_keeper.h"
@@ -100,6 +101,15 @@ Result<kind::InstallPlan> plan_installation(const kubernetes::PlatformFile& plat
   return plan;
 }
 
+// A hook with ttlSecondsAfterFinished may be gone by the time the cluster is examined.
+void add_removed_hooks(const json& failed, std::vector<Clue>& warnings) {
+  for (const auto& hook : failed.items()) {
+    if (std::ranges::count(warnings, hook.key(), &Clue::seen_in) > 0) continue;
+    warnings.push_back({fmt::format("the hook {} failed", hook.value().get<std::string>()), hook.key(),
+                        kubernetes::kAffectsInstallation});
+  }
+}
+
 class KindCell final : public OwnedCell {
  public:
   KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images, Duration stop_timeout)
@@ -150,6 +160,7 @@ class KindCell final : public OwnedCell {
       return fail(found.error().kind(), "{}{}", secrets().redact(found.error().message()),
                   images.value("images_not_loaded", ""));
     }
+    add_removed_hooks(images.at("failed_hooks"), found->remarks);
     platform_ = *std::move(found);
     on_event(stage("pods", "done", now() - since));
     return {};

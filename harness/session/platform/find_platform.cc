@@ -9,6 +9,7 @@
 #include "fixtures/kubernetes/api/objects.h"
 #include "fixtures/kubernetes/api/rollout.h"
 #include "fixtures/kubernetes/discovery/charts.h"
+#include "fixtures/kubernetes/discovery/failed_jobs.h"
 #include "fixtures/kubernetes/discovery/operators.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
 #include "fixtures/registry/registry.h"
@@ -98,9 +99,18 @@ bool awaits_login(const std::vector<FoundComponent>& components, const kubernete
   });
 }
 
+std::string failed_job_lines(const kubernetes::Inventory& inventory) {
+  std::vector<Clue> jobs;
+  kubernetes::update_job_warnings(inventory, false, jobs);
+  std::string lines;
+  for (const Clue& job : jobs) lines += fmt::format("\n{} ({})", job.fact, job.seen_in);
+  return lines;
+}
+
 Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inventory, Objects& api) {
   const std::vector<Clue> remarks = kubernetes::remarks_on(inventory, known_components().recognisers, team.components);
   team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
+  kubernetes::update_job_warnings(inventory, false, team.remarks);
   for (FoundComponent& component : team.components) {
     const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
     if (compare_speed != nullptr) compare_speed(component);
@@ -144,7 +154,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                                    kubernetes::all_pods_exist(inventory);
     if (nothing_will_come) CHAMBER_CHECK(has_services);
     if (!lacking.empty() && (deadline.expired() || lacks_image || nothing_will_come)) {
-      return fail(ErrorKind::kSystem, "{} does not come up: {}{}", team.file, lacking, kubernetes::refused_pods(*api));
+      return fail(ErrorKind::kSystem, "{} does not come up: {}{}{}", team.file, lacking, kubernetes::refused_pods(*api),
+                  failed_job_lines(inventory));
     }
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }

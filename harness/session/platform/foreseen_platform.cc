@@ -2,10 +2,12 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <set>
 
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
+#include "fixtures/kubernetes/discovery/obstacles.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
 #include "fixtures/registry/registry.h"
 #include "harness/session/client/cell_client.h"
@@ -30,12 +32,23 @@ void add_origins(std::vector<Clue>& clues, const kubernetes::Forecast& forecast)
   }
 }
 
+void add_obstacles(const kubernetes::Forecast& forecast, TeamPlatform& team) {
+  if (!forecast.whole) return;
+  for (const FoundComponent& component : team.components) {
+    std::vector<Clue> obstacles = kubernetes::obstacles_to(component, forecast.inventory, team.kubernetes_nodes);
+    add_origins(obstacles, forecast);
+    team.errors.insert(team.errors.end(), obstacles.begin(), obstacles.end());
+  }
+}
+
 void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, TeamPlatform& team) {
   team.components = kubernetes::recognise(forecast.inventory, forecast.known, hints);
+  add_obstacles(forecast, team);
   add_found_services(pod_services(), forecast.inventory, team.components);
   std::vector<Clue> remarks = kubernetes::remarks_on(forecast.inventory, forecast.known, team.components);
   for (FoundComponent& component : team.components) {
     for (const std::string& lack : component.missing) {
+      if (std::ranges::count(team.errors, lack, &Clue::fact) > 0) continue;
       remarks.push_back({"unless something creates it later: " + lack, component.clues.front().seen_in});
     }
     const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
@@ -72,8 +85,10 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
                     .remarks = preparation.problems,
                     .kubernetes_nodes = platform.kubernetes_nodes,
                     .built_in = platform.built_in,
-                    .changes = preparation.changes};
+                    .changes = preparation.changes,
+                    .errors = preparation.errors};
   kubernetes::Forecast forecast{known_components().recognisers};
+  forecast.inventory.is_forecast = true;
   // No API server has validated these manifests. It reports their mistakes better, so they are only warnings here.
   const auto give_up = [&](const std::string& what, const std::string& origin) {
     team.remarks.push_back({what, origin});
@@ -97,6 +112,9 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
 }
 
 Result<void> require_component(const TeamPlatform& platform) {
+  std::string errors;
+  for (const Clue& error : platform.errors) errors += fmt::format("\n{}: {}", error.seen_in, error.fact);
+  if (!errors.empty()) return fail(ErrorKind::kInput, "{} cannot start:{}", platform.file, errors);
   if (!platform.whole || !platform.components.empty()) return {};
   CHAMBER_CHECK(require_found(pod_services(), platform.components, platform.file));
   return fail(ErrorKind::kInput,

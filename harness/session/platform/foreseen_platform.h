@@ -19,7 +19,7 @@ using EditSources = std::function<void(std::vector<kubernetes::RenderedSource>&)
 [[nodiscard]] Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform,
                                            const servers::Surroundings& surroundings);
 
-// kInput when it is certain that the platform has no known component.
+// kInput when it is certain that the platform cannot start, or has no known component.
 Result<void> require_component(const TeamPlatform& platform);
 
 }  // namespace chamber

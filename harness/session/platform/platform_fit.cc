@@ -7,6 +7,7 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/adoption.h"
 #include "harness/cell/target_list.h"
+#include "harness/session/platform/needed_components.h"
 #include "harness/session/platform/platform_fit_nodes.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
@@ -242,6 +243,19 @@ std::string why_not_about_platform(const TeamPlatform& platform, const std::vect
   return "";
 }
 
+// Idle servers would take CPU from the team's, and their health would count in the verdict.
+void drop_unneeded_components(const TeamPlatform& platform, language::Plan& plan) {
+  const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
+  const std::set<std::string> needed = needed_components(plan, tested, platform.built_in);
+  language::Plan smaller = plan;
+  const auto dropped =
+      std::erase_if(smaller.stack.components, [&](const auto& one) { return !needed.contains(one.name); });
+  // The stack decides which of the team's components fit, and the plan was admitted for these.
+  if (dropped == 0 || tested_by(platform, smaller) != tested) return;
+  smaller.stack.profile.value = "custom";
+  plan = std::move(smaller);
+}
+
 }  // namespace
 
 TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
@@ -277,6 +291,7 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
   }
   Scope scope = scope_of(platform, plan);
   plan = std::move(scope.plan);
+  if (!platform.is_attached) drop_unneeded_components(platform, plan);
   for (const auto& [component, first] : scope.omitted) {
     if (platform.is_attached) {
       notes.push_back({fmt::format("chamber does not attach to {}, so its loads and checks are omitted, such as {}",

@@ -18,7 +18,8 @@ namespace chamber {
 // Why the plan can't be run on it as it is written; empty when it can, or that is not known yet.
 [[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
 // Gives the plan the platform's node counts, and removes the loads and checks of built-in components that the platform
-// file does not ask to test, so that the verdict is about the platform alone. Returns a note on each change.
+// file does not ask to test, so that the verdict is about the platform alone. Built-in components that the rest does
+// not need leave the stack. Returns notes for the user.
 [[nodiscard]] std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan);
 
 }  // namespace chamber

@@ -313,6 +313,29 @@ TEST(TeamPlatform, TheFirstScenarioRunsOnAPlatformThatHasOnlyVault) {
   EXPECT_EQ(why_not_on(foreseen_with({}), plan.value()), "");
 }
 
+TEST(TeamPlatform, OnlyTheBuiltInComponentsThatAreNeededStay) {
+  using testing::UnorderedElementsAre;
+  const auto left = [](const FoundComponent& found, language::Plan plan, std::vector<std::string> built_in = {}) {
+    TeamPlatform platform;
+    platform.components = {found};
+    platform.built_in = std::move(built_in);
+    static_cast<void>(omit_built_in(platform, plan));
+    EXPECT_EQ(why_not_on(platform, plan), "") << "it can be replayed";
+    std::vector<std::string> names;
+    for (const auto& component : plan.stack.components) names.push_back(component.name);
+    return names;
+  };
+  const auto first = language::make_plan({.file = home_folder() / "scenarios/failover/vault-leader-killed.yaml"},
+                                         language::standard_vocabulary());
+  EXPECT_THAT(left(theirs("vault", 3), first.value()), UnorderedElementsAre("vault"));
+  EXPECT_THAT(left(theirs("vault", 3), first.value(), {"identity"}),
+              UnorderedElementsAre("vault", "identity", "postgres", "dcs", "loadbalancer"));
+  EXPECT_THAT(left(theirs("objectstore", 4), plan_of("{objectstore: 4}", "objectstore.put_get")),
+              UnorderedElementsAre("objectstore"));
+  EXPECT_THAT(left(theirs("vault", 3), plan_of("{application: 1, objectstore: 1}", "application.secret")),
+              UnorderedElementsAre("vault", "application"));
+}
+
 TEST(TeamPlatform, AVersionOfPatroniCannotBeAskedOfTheirs) {
   EXPECT_THAT(why_not("{postgres: {nodes: 3, patroni: 3.1.0}}", "postgres.append"),
               testing::HasSubstr("stack.postgres.patroni is 3.1.0"));

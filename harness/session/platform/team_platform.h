@@ -22,6 +22,7 @@ struct TeamPlatform {
   std::vector<Clue> changes = {};          // how the test cluster differs from what the team deploys
   bool is_attached = false;                // it already runs in a cluster of the team, where nothing is built in
   bool is_built_in = false;                // chamber installed it from its own manifests (built_in_operator.h)
+  std::vector<Clue> errors = {};           // of a foreseen one: why it cannot start
 };
 
 // In the folder of a cell with one, for who runs something in it later.

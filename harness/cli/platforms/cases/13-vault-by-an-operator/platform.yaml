@@ -3,5 +3,6 @@
 # prints: Secret team/safe-unseal-keys
 # can run: vault-leader-killed
 source:
+  - {manifests: crd.yaml}
   - {manifests: safe.yaml, namespace: team}
   - {manifests: blobs.yaml, namespace: team}
