@@ -19,7 +19,8 @@ from typing import Any
 from . import image
 from .cluster import Call, Cluster
 from .commands import StagingError, eventually, require, run
-from .owner import HOME, Owner, differences
+from .owner import COMPONENTS, HOME, Owner, differences
+from .platform.postgres import Postgres
 from .running import Command
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -31,22 +32,27 @@ FAULTS_END_WITHIN_S = 15
 class Staging:
     """The cluster with the platform, the grants and the consent. All tests of a process share it."""
 
+    postgres: type[Postgres] = Postgres
+    components: tuple[str, ...] = COMPONENTS
+    namespaces = NAMESPACES
+    level = "pod"
+
     def __init__(self, resources: ExitStack) -> None:
         kept = os.environ.get("STAGING_CLUSTER")
         self.cluster = Cluster(Path(kept)) if kept else resources.enter_context(Cluster.create())
         self.directory = Path(resources.enter_context(tempfile.TemporaryDirectory()))
         run("cmake", "--install", os.environ.get("CHAMBER_BUILD", ROOT / "build/release"), "--prefix", self.directory / "prefix")
         self.chamber = str(self.directory / "prefix/bin/chamber")
-        self.owner = Owner(self.cluster)
-        self.owner.install()
+        self.owner = Owner(self.cluster, self.postgres)
+        self.owner.install(self.components)
         self.cluster.apply(json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": HOME}}))
         self.uid: str = self.cluster.get("namespace", HOME)["metadata"]["uid"]
         self.settings = {
             "context": "staging",
             "home": {"namespace": HOME, "uid": self.uid},
-            "namespaces": list(NAMESPACES.values()),
+            "namespaces": list(self.namespaces.values()),
             "image": image.load(self.cluster, self.directory / "prefix"),
-            "faults": "pod",
+            "faults": self.level,
             "limits": {"rate": "400/s"},
         }
         self.admin_context = self.cluster.kubectl("config", "current-context").strip()
@@ -63,7 +69,8 @@ class Staging:
         for dry_run in ("server", "none"):
             self.cluster.kubectl("apply", "--server-side", "--field-manager=chamber-grants", f"--dry-run={dry_run}", *options,
                                  "--filename=-", stdin=self.grants(**changes))
-        self.await_admission("c.image" if "image" in changes else "c.command")
+        if self.level == "pod":
+            self.await_admission("c.image" if "image" in changes else "c.command")
 
     def await_admission(self, answer: str) -> None:
         """Waits for this text in the answer to a dry run of a foreign container. A policy takes a moment to apply."""
@@ -83,9 +90,9 @@ class Staging:
 
     def grant_all(self) -> None:
         self.apply_grants()
-        for component, namespace in NAMESPACES.items():
+        for component, namespace in self.namespaces.items():
             self.owner.shell(self.grants(component))
-            self.consent(namespace)
+            self.consent(namespace, self.level)
 
     def consent(self, namespace: str, level: str = "pod", days: int = 7, uid: str = "", accept: str = "") -> None:
         last_day = datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(days=days)
@@ -94,17 +101,19 @@ class Staging:
 
 
 @cache
-def shared_staging() -> Staging:
+def shared_staging(kind: type[Staging]) -> Staging:
     resources = ExitStack()
     atexit.register(resources.close)
-    return Staging(resources)
+    return kind(resources)
 
 
 class AttachCase(unittest.TestCase):
     """After each test the owner's platform must be as before, and the API server must have refused no call."""
 
+    staging_type: type[Staging] = Staging
+
     def setUp(self) -> None:
-        self.staging = shared_staging()
+        self.staging = shared_staging(self.staging_type)
         self.cluster, self.owner = self.staging.cluster, self.staging.owner
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.write_attach_file()

@@ -134,7 +134,7 @@ class Cluster:
         self.docker.ensure_image(self.catalogue["image"], self.catalogue["archive"])
         self.docker.create_network(self.name)
         self._run_kind()
-        self._isolate()
+        self.isolate()
         self.docker("update", "--restart=no", self.node)
         self._add_tester()
         self.kubectl("wait", "--for=condition=Ready", "node", self.node, "--timeout=180s")
@@ -163,14 +163,14 @@ class Cluster:
             try:
                 for line in kind.stdout or ():
                     if "Writing configuration" in line and "Writing configuration" not in output:
-                        self._isolate()  # the node exists, and Kubernetes has not started yet
+                        self.isolate()  # the node exists, and Kubernetes has not started yet
                     output += line
             except BaseException:
                 kind.kill()
                 raise
         require(kind.returncode == 0, f"kind could not create the cluster:\n{output[-4000:]}")
 
-    def _isolate(self) -> None:
+    def isolate(self) -> None:
         # Before it becomes systemd, the node's entry point saves and restores all rules, which would lose some of ours.
         eventually("the node to boot", lambda: self.on_node("grep", "-qx", "systemd", "/proc/1/comm"), every=0.1)
         self.on_node("bash", "-c", isolation.script(self.node_address))

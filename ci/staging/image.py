@@ -74,6 +74,10 @@ class Tree:
                         layer.addfile(entry, content)
 
 
+def architecture() -> str:
+    return {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
+
+
 def is_binary(path: Path) -> bool:
     if path.is_symlink() or not path.is_file() or not (os.access(path, os.X_OK) or ".so" in path.suffixes):
         return False
@@ -117,7 +121,7 @@ def load_tree(cluster: Cluster, tree: Tree, repository: str) -> str:
         if name in cluster.on_node(*ctr, "list", "--quiet").split():
             return name
         config = {
-            "architecture": {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()],
+            "architecture": architecture(),
             "os": "linux",
             "config": {"Env": [f"PATH={PATH}"]},
             "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}"]},

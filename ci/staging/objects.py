@@ -10,8 +10,9 @@ from .cluster import Cluster
 # Endpoints are left out: Patroni keeps its lock there.
 KINDS = ("namespaces,pods,services,configmaps,secrets,serviceaccounts,persistentvolumeclaims,statefulsets,deployments,daemonsets,"
          "jobs,cronjobs,roles,rolebindings,poddisruptionbudgets,networkpolicies")
-# Vault and Patroni publish their state in these labels and annotations of their pods.
-SERVER_STATE = ("vault-active", "vault-sealed", "vault-initialized", "vault-perf-standby", "vault-version", "role", "status")
+# Vault, Patroni and CloudNativePG publish their state in these labels and annotations of their pods and claims.
+SERVER_STATE = ("vault-active", "vault-sealed", "vault-initialized", "vault-perf-standby", "vault-version", "role", "status",
+                "cnpg.io/instanceRole")
 
 
 def snapshot(cluster: Cluster, namespaces: Collection[str]) -> dict[str, Any]:
@@ -23,9 +24,10 @@ def snapshot(cluster: Cluster, namespaces: Collection[str]) -> dict[str, Any]:
             continue
         item.pop("status", None)
         item |= {part: metadata.get(part, {}) for part in ("labels", "annotations")}
-        if item["kind"] == "Pod":
+        if item["kind"] in ("Pod", "PersistentVolumeClaim"):
             for part in ("labels", "annotations"):
                 item[part] = {key: value for key, value in item[part].items() if key not in SERVER_STATE}
+        if item["kind"] == "Pod":
             item["spec"].pop("ephemeralContainers", None)
             item = json.loads(re.sub(r"kube-api-access-\w{5}", "kube-api-access", json.dumps(item)))
         else:

@@ -32,10 +32,10 @@ def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str
 
 
 class Owner:
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, postgres: type[Postgres] = Postgres) -> None:
         require(os.geteuid() == 0, "the owner enters the namespaces of the node and its pods, which needs root")
         self.cluster = cluster
-        self.vault, self.postgres = Vault(cluster), Postgres(cluster)
+        self.vault, self.postgres = Vault(cluster), postgres(cluster)
         self.minio, self.bystander = Minio(cluster), Bystander(cluster)
         self._parts: dict[str, list[Component]] = {
             "vault": [Kms(cluster), self.vault],

@@ -192,6 +192,7 @@ def kubernetes_parts() -> Iterator[Part]:
     yield Part("attach-safety", "refusals and stop conditions", WITH_CLUSTER, (tests(r"^Attach\.RefusalsAndStops$", 1),))
     yield Part("attach-damage", "attached runs on unprotected platforms", WITH_CLUSTER, (tests(r"^Attach\.Damage$", 1),))
     yield Part("attach-grants", "the limits of the grants, and their removal", WITH_CLUSTER, (tests(r"^Attach\.Grants$", 1),))
+    yield Part("attach-operator", "an attached run on CloudNativePG", WITH_OPERATOR, (tests(r"^Attach\.Operator$", 1),))
     yield Part("attach-kills", "attached runs that are killed", WITH_CLUSTER, (tests(r"^Attach\.Kills$", 1),))
 
 

@@ -36,12 +36,13 @@ OF_A_DATABASE = {
 class Postgres(Component):
     namespace = "database"
     stateful_set = "orders"
+    service = "orders"
     replicas = 3
     ports = (5432,)  # Patroni's port has a backlog of 5, which probes would fill
 
     def environment(self) -> dict[str, str]:
         return {
-            "PGHOST": self.address_of("orders"),
+            "PGHOST": self.address_of(self.service),
             "PGUSER": "postgres",
             "PGPASSWORD": "test-only-superuser",
             "PGDATABASE": "postgres",
@@ -53,9 +54,12 @@ class Postgres(Component):
     def install(self) -> None:
         (self.directory / "psqlrc").write_text("\\set ON_ERROR_STOP on\n")
         self.make_volumes()
-        self.apply("postgres.yaml")
+        self.start()
         eventually("PostgreSQL", self.check_health)
         run_client(self.cluster, self.environment(), "psql", f"--file={HERE / 'postgres-data.sql'}")
+
+    def start(self) -> None:
+        self.apply("postgres.yaml")
 
     def select(self, queries: dict[str, str], database: str = "postgres") -> dict[str, list[dict[str, Any]]]:
         """Returns the sorted rows of each query."""
@@ -72,16 +76,22 @@ class Postgres(Component):
     def check_servers(self, pods: list[Pod]) -> None:
         roles = sorted(member["role"] for member in json.loads(self.patroni(pods[0], "GET", "/cluster"))["members"])
         require(roles == ["leader", "replica", "sync_standby"], f"Patroni's members are {roles}")
+        self.check_standbys(["streaming async", "streaming sync"])
+
+    def check_standbys(self, expected: list[str]) -> None:
         rows = self.select({"standbys": "SELECT state, sync_state FROM pg_stat_replication"})["standbys"]
         standbys = [f"{row['state']} {row['sync_state']}" for row in rows]
-        require(standbys == ["streaming async", "streaming sync"], f"the standbys are {standbys}")
+        require(standbys == expected, f"the standbys are {standbys}")
 
     def snapshot(self) -> dict[str, Any]:
         found: dict[str, Any] = self.select(OF_THE_SERVER)
         for name in [row["datname"] for row in found["databases"] if row["datallowconn"] and row["datname"] != TEST_AREA]:
             found |= {f"{what} of {name}": rows for what, rows in self.select(OF_A_DATABASE, name).items()}
+        return found | {"the manager's configuration": self.manager_settings()}
+
+    def manager_settings(self) -> Any:
         config = self.cluster.get("endpoints", "orders-config", "--namespace=database")["metadata"]["annotations"]["config"]
-        return found | {"Patroni's configuration": json.loads(config)}
+        return json.loads(config)
 
     def test_data(self) -> list[str]:
         if not self.select({"found": f"SELECT FROM pg_database WHERE datname = '{TEST_AREA}'"})["found"]:
