@@ -98,8 +98,9 @@ bool add_data_loss(const json& checks, Impact& impact) {
   return is_lost;
 }
 
-// `affects` is "COMPONENT downtime" or "COMPONENT data loss".
+// `affects` is "COMPONENT downtime" or "COMPONENT data loss". A hook or Job that failed can explain anything.
 bool explains(const std::string& affects, const std::vector<std::string>& faults, Harm harm) {
+  if (affects == "installation") return true;
   const std::string component = affects.substr(0, affects.find(' '));
   const bool is_hit = std::ranges::any_of(faults, [&](const std::string& fault) {
     return fault.find(component + ".") != std::string::npos || fault.find(component + "-") != std::string::npos;

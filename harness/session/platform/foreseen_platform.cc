@@ -107,6 +107,11 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
   } catch (const nlohmann::json::exception& problem) {
     give_up(fmt::format("a manifest is malformed: {}", problem.what()), team.file);
   }
+  if (std::ranges::all_of(preparation.sources, &kubernetes::RenderedSource::is_rendered)) {
+    const auto is_error = [](const Clue& clue) { return clue.affects == kubernetes::kAffectsStart; };
+    std::ranges::copy_if(team.remarks, std::back_inserter(team.errors), is_error);
+    std::erase_if(team.remarks, is_error);
+  }
   team.whole = forecast.whole;
   return team;
 }
