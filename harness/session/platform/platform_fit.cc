@@ -256,6 +256,40 @@ void drop_unneeded_components(const TeamPlatform& platform, language::Plan& plan
   plan = std::move(smaller);
 }
 
+// chamber installs no operator of its own beside a team's platform.
+std::string why_without_operator(const std::vector<const FoundComponent*>& tested, const language::Plan& plan) {
+  const auto stack = language::cell_stack(plan);
+  const Definition* const operated = stack ? operated_component(definitions(), *stack) : nullptr;
+  if (operated == nullptr || std::ranges::count(tested, operated->spec.name, &FoundComponent::component) > 0) return "";
+  return fmt::format("it needs a {} under {}, which your platform does not have; `--on kind` has a built-in one",
+                     operated->spec.name, operated->spec.operator_choice->value);
+}
+
+// The built-in operator's resources are made from the plan's settings, so only what adopted pods lack can be a reason.
+std::string why_not_when_operated(const std::vector<const FoundComponent*>& tested, const language::Plan& plan) {
+  for (const FoundComponent* const found : tested) {
+    const Capabilities capabilities = [found](const Requirement& needed) -> std::string {
+      if (capabilities_of(*found)(needed).empty()) return "";
+      const char* const what = needed.capability == Capability::kProvisioned      ? "chamber's own setup, which is "
+                               : needed.capability == Capability::kStablePodNames ? "a stable pod name, which is "
+                                                                                  : "";
+      return fmt::format("{}not available when an operator runs {}", what, found->component);
+    };
+    std::string why = language::unmet_requirement(plan, language::standard_vocabulary(), capabilities);
+    if (why.empty() && adoption_of(*found).why_not != nullptr) why = adoption_of(*found).why_not(*found, plan);
+    if (!why.empty()) return why;
+  }
+  return "";
+}
+
+language::Plan without_accessories(language::Plan plan, const std::vector<const FoundComponent*>& tested) {
+  for (const FoundComponent* const found : tested) {
+    if (adoption_of(*found).is_accessory)
+      std::erase_if(plan.stack.components, [found](const auto& one) { return one.name == found->component; });
+  }
+  return plan;
+}
+
 }  // namespace
 
 TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
@@ -309,9 +343,13 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
 
 std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
+  if (platform.is_built_in) return why_not_when_operated(tested, plan);
   if (std::string why = why_not_about_platform(platform, tested, plan); platform.whole && !why.empty()) return why;
+  if (std::string why = why_without_operator(tested, plan); platform.whole && !why.empty()) return why;
+  const language::Plan requiring = without_accessories(plan, tested);
   for (const FoundComponent* const found : tested) {
-    if (std::string why = language::unmet_requirement(plan, language::standard_vocabulary(), capabilities_of(*found));
+    if (std::string why =
+            language::unmet_requirement(requiring, language::standard_vocabulary(), capabilities_of(*found));
         !why.empty())
       return why;
     if (std::string why = why_not_broken(*found, plan); !why.empty()) return why;
