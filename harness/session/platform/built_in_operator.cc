@@ -1,13 +1,51 @@
 #include "harness/session/platform/built_in_operator.h"
 
+#include "fixtures/kubernetes/api/fields.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/platform/adopted_controller.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/locate.h"
+#include "harness/document/mistakes.h"
 
 namespace chamber {
+namespace {
+
+Result<void> require_in_schema(const nlohmann::json& value, const nlohmann::json& schema, const std::string& path) {
+  if (value.is_array() && schema.contains("items")) {
+    for (const nlohmann::json& item : value) CHAMBER_CHECK(require_in_schema(item, schema.at("items"), path + "[]"));
+  }
+  if (!value.is_object() || !schema.contains("properties")) return {};
+  const nlohmann::json& known = schema.at("properties");
+  for (const auto& field : value.items()) {
+    if (!known.contains(field.key())) {
+      std::vector<std::string> names;
+      for (const auto& one : known.items()) names.push_back(one.key());
+      return fail(ErrorKind::kInput, "{} has no field {}{}", path, document::quote(field.key()),
+                  document::did_you_mean(field.key(), names));
+    }
+    CHAMBER_CHECK(require_in_schema(field.value(), known.at(field.key()), path + "." + field.key()));
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> require_known_fields(const kubernetes::Manifest& resource,
+                                  const std::vector<kubernetes::Manifest>& installed) {
+  const std::string type = kubernetes::fields::text(resource.object, "/kind");
+  for (const kubernetes::Manifest& crd : installed) {
+    if (kubernetes::fields::text(crd.object, "/spec/names/kind") != type) continue;
+    for (const nlohmann::json& version : kubernetes::fields::list(crd.object, "/spec/versions")) {
+      if (!kubernetes::fields::text(resource.object, "/apiVersion").ends_with("/" + version.value("name", "")))
+        continue;
+      return require_in_schema(resource.object, kubernetes::fields::at(version, "/schema/openAPIV3Schema"), type)
+          .context(resource.origin);
+    }
+  }
+  return fail(ErrorKind::kInput, "{}: the operator's manifest has no CRD for this {}", resource.origin, type);
+}
 
 std::optional<BuiltInOperator> BuiltInOperator::of(const Stack& stack) {
   const Definition* const definition = operated_component(definitions(), stack);
@@ -49,6 +87,8 @@ Result<kind::InstallPlan> BuiltInOperator::install_plan(const kind::ImageCatalog
   };
   add(choice_.value, CHAMBER_TRY(definition_->operator_manifests(server, image)));
   add(definition_->spec.name, CHAMBER_TRY(definition_->operator_resources(stack_, image)));
+  for (const kubernetes::Manifest& resource : plan.preparation.sources.back().manifests)
+    CHAMBER_CHECK(require_known_fields(resource, plan.preparation.sources.front().manifests));
   return plan;
 }
 

@@ -11,6 +11,10 @@
 
 namespace chamber {
 
+// kInput for a field that the resource's CRD in `installed` lacks. The API server would drop it without an error.
+Result<void> require_known_fields(const kubernetes::Manifest& resource,
+                                  const std::vector<kubernetes::Manifest>& installed);
+
 class BuiltInOperator {
  public:
   // Nothing when the stack chooses no operator.

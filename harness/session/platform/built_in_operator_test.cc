@@ -110,6 +110,18 @@ TEST_F(BuiltInCloudNativePg, RefusesWhatCannotApply) {
               testing::HasSubstr("when an operator runs postgres"));
 }
 
+TEST_F(BuiltInCloudNativePg, RefusesAFieldThatTheApiServerWouldDrop) {
+  const kubernetes::Manifest crd{Json::parse(R"({"spec": {"names": {"kind": "Cluster"}, "versions": [{"name": "v1",
+    "schema": {"openAPIV3Schema": {"properties": {"apiVersion": {}, "kind": {},
+      "env": {"items": {"properties": {"value": {}}}}}}}}]}})"),
+                                 "crd"};
+  kubernetes::Manifest cluster{
+      Json::parse(R"({"apiVersion": "a/v1", "kind": "Cluster", "env": [{"value": {"b": 1}}]})"), "stack"};
+  EXPECT_TRUE(require_known_fields(cluster, {crd}));
+  cluster.object["env"][1]["valeu"] = 1;
+  EXPECT_THAT(require_known_fields(cluster, {crd}).error().message(), testing::HasSubstr("Cluster.env[] has no field"));
+}
+
 TEST_F(BuiltInCloudNativePg, ATeamsPoolerIsTestedOnlyIfItWritesToTheTestedCluster) {
   std::vector<kubernetes::Manifest> manifests = resources({"pooler=1"});
   EXPECT_EQ(refusal_by_team(manifests), "");
