@@ -2,6 +2,7 @@
 # servers that are built, so that its users need no compiler, no Go and no pip.
 set(PACKAGE_ONLY COMPONENT package EXCLUDE_FROM_ALL)
 install(DIRECTORY "${CMAKE_BINARY_DIR}/bundle/servers/standin" "${CMAKE_BINARY_DIR}/bundle/servers/patroni"
+  "${CMAKE_BINARY_DIR}/bundle/servers/renderer"
   DESTINATION "${CHAMBER_LIBEXEC}/servers" USE_SOURCE_PERMISSIONS ${PACKAGE_ONLY})
 # Not `chamber`, for another project has a package of that name.
 set(CPACK_PACKAGE_NAME chamber-harness)

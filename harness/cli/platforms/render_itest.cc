@@ -1,5 +1,6 @@
 // What each kind of source renders to, with the real helm, kustomize and helmfile.
 #include "fixtures/kubernetes/platform_file.h"
+#include "fixtures/kubernetes/sources/render/yaml.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cli/platforms/test_repository.h"
 #include "harness/session/platform/render_tools.h"
@@ -24,6 +25,7 @@ class Rendering : public RepositoryTest {
     sources_ = *rendered;
     changes_.clear();
     for (const Clue& change : tools->renderer().changes) changes_ += change.fact + "\n";
+    for (const Clue& warning : tools->renderer().warnings) changes_ += warning.fact + "\n";
     return "";
   }
   [[nodiscard]] std::vector<std::string> order() const {
@@ -55,6 +57,76 @@ class Rendering : public RepositoryTest {
   std::vector<kubernetes::RenderedSource> sources_;
   std::string changes_;
 };
+
+// Runs the cases in a file of rules/, whose README has the format.
+class RenderingRules : public Rendering {
+ protected:
+  void check_all(const fs::path& file) {
+    const json all = kubernetes::rendering::read_map(file).value();
+    ASSERT_FALSE(all.at("cases").empty());
+    for (const auto& [name, one] : kubernetes::fields::entries(all, "cases")) {
+      SCOPED_TRACE(name);
+      json merged = all.at("common");
+      kubernetes::rendering::merge_values(merged, one);
+      fs::remove_all(root_ / "repo");
+      for (const auto& [path, content] : kubernetes::fields::entries(merged, "files")) {
+        put(path, content.is_string() ? content.get<std::string>() : content.dump(2));
+      }
+      put_platform("source: [" + merged.at("source").dump() +
+                   "]\nvariables: " + merged.value("variables", json::object()).dump());
+      check_case(merged);
+    }
+  }
+  static fs::path rules() { return cases().parent_path() / "rules"; }
+
+ private:
+  void check_case(const json& expected) {
+    const std::string error = render();
+    ASSERT_EQ(!error.empty(), expected.contains("error")) << error;
+    EXPECT_THAT(error, HasSubstr(expected.value("error", "")));
+    if (!error.empty()) return;
+    EXPECT_THAT(changes_, HasSubstr(expected.value("reports", "")));
+    json objects = json::object();
+    for (const auto& source : sources_) {
+      for (const auto& one : source.manifests) {
+        objects[one.object.value("kind", "") + " " + kubernetes::fields::text(one.object, "metadata/name")] =
+            one.object;
+      }
+    }
+    EXPECT_EQ(json::diff(expected.value("objects", objects), objects).dump(), "[]");
+    for (const auto& [path, value] : kubernetes::fields::entries(expected, "fields")) {
+      EXPECT_EQ(kubernetes::fields::at(objects, path).dump(), value.dump()) << path;
+    }
+  }
+};
+
+// ci/flux_comparison passes what the real controllers applied.
+TEST_F(RenderingRules, OfKustomizations) {
+  check_all(surroundings().variable("FLUX_CASES").value_or(rules() / "kustomization.yaml"));
+}
+
+TEST_F(RenderingRules, OfHelmReleases) {
+  check_all(rules() / "helm-release.yaml");
+}
+
+TEST_F(RenderingRules, OfApplications) {
+  check_all(rules() / "application.yaml");
+}
+
+TEST_F(RenderingRules, OfApplicationSets) {
+  check_all(rules() / "application-set.yaml");
+}
+
+TEST_F(Rendering, Helm3GetsAWarning) {
+  put("bin/helm", fmt::format("#!/bin/sh\n[ $1 = version ] && exec echo v3.19.0\nexec {} \"$@\"\n",
+                              surroundings().find_program("helm")->string()));
+  fs::permissions(root_ / "repo/bin/helm", fs::perms::owner_all);
+  environment_["PATH"].insert(0, (root_ / "repo/bin:").string());
+  put("cluster/all.yaml", kHelmRepository + helm_release("a", "vault"));
+  put_platform("source: [{flux: ../cluster}]");
+  ASSERT_EQ(render(), "");
+  EXPECT_THAT(changes_, HasSubstr("rendered by Helm 3"));
+}
 
 TEST_F(Rendering, FluxValuesComeFromOverlaysConfigMapsAndVariables) {
   put("clusters/prod/sources.yaml", kHelmRepository);
@@ -121,13 +193,17 @@ TEST_F(Rendering, ALargeRepositoryIsNotBuiltAsAWhole) {
   put("cluster/all.yaml", cluster);
   put("safe/kustomization.yaml", "resources: [r.yaml]");
   put("safe/r.yaml", helm_release("safe", "vault", "values: {server: {secret: safe}}"));
-  put("bin/kustomize", fmt::format("#!/bin/sh\necho >>{}/calls\nexec {} \"$@\"\n", root_.string(),
-                                   surroundings().find_program("kustomize")->string()));
-  fs::permissions(root_ / "repo/bin/kustomize", fs::perms::owner_all);
-  environment_["PATH"].insert(0, (root_ / "repo/bin:").string());
   put_platform("source: [{flux: ../cluster, only: [safe]}]");
-  ASSERT_EQ(render(), "");
-  EXPECT_EQ(text_of(root_ / "calls"), "\n") << "one line for each call";
+  const auto tools = RenderTools::open(surroundings()).value();
+  int builds = 0;
+  tools->renderer().upstream = [&builds, call = tools->renderer().upstream](const std::string& operation,
+                                                                            const json& input) {
+    builds += operation == "kustomize" ? 1 : 0;
+    return call(operation, input);
+  };
+  ASSERT_TRUE(kubernetes::render_platform(kubernetes::read_platform(platform(), known_components()).value(),
+                                          tools->renderer()));
+  EXPECT_EQ(builds, 1);
 }
 
 TEST_F(Rendering, ACycleOfDependsOnIsAnError) {

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include "fixtures/servers/locate.h"
 #include "harness/base/home.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/test_program.h"
@@ -20,6 +21,10 @@ class RepositoryTest : public ProgramTest {
     for (const char* const tool : {"helm", "kustomize", "helmfile"}) {
       if (!surroundings().find_program(tool)) CHAMBER_LACKS(std::string(tool) + " is missing; see `ci/deps --tests`");
     }
+    const auto renderer =
+        servers::locate(servers::Catalogue::open().value(), "renderer", servers::Surroundings::of_process());
+    if (!renderer) CHAMBER_LACKS("the renderer is missing; run `chamber servers get renderer`");
+    environment_["CHAMBER_RENDERER"] = renderer->programs.at("chamber-render");
   }
 
   [[nodiscard]] servers::Surroundings surroundings() const { return {{}, environment_, root_ / "cache", "amd64"}; }

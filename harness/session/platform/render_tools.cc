@@ -103,11 +103,26 @@ RenderTools::RenderTools(servers::Surroundings surroundings, fs::path scratch, F
   renderer_.has_program = [this](const std::string& name) { return surroundings_.find_program(name).has_value(); };
   renderer_.cache = (surroundings_.cache.empty() ? scratch : surroundings_.cache) / "charts";
   renderer_.scratch = std::move(scratch);
+  upstream_.emplace(surroundings_, tool_options(renderer_.scratch));
+  renderer_.upstream = [this](const std::string& operation, const nlohmann::json& input) {
+    return upstream_->call(operation, input);
+  };
 }
 
 RenderTools::~RenderTools() {
+  upstream_.reset();
   if (const auto removed = servers::remove_tree(renderer_.scratch); !removed)
     log::warn("{}", removed.error().message());
+}
+
+SpawnOptions RenderTools::tool_options(const fs::path& directory) const {
+  SpawnOptions options;
+  options.environment = kubernetes::environment_for(surroundings_.environment, renderer_.scratch / "home", "/dev/null");
+  options.environment["GIT_TERMINAL_PROMPT"] = "0";
+  options.environment["TMPDIR"] = renderer_.scratch;
+  options.working_directory = directory;
+  options.die_with_parent = true;
+  return options;
 }
 
 Result<std::string> RenderTools::output_of(const kubernetes::Command& command) const {
@@ -119,7 +134,7 @@ Result<std::string> RenderTools::output_of(const kubernetes::Command& command) c
   const Fd errors(memfd_create("chamber-tool-errors", MFD_CLOEXEC));
   if (!output.valid() || !errors.valid()) return fail_errno(errno, "memfd_create");
   const fs::path home = renderer_.scratch / "home";
-  SpawnOptions options;
+  SpawnOptions options = tool_options(command.folder);
   if (command.is_users && surroundings_.variable("CHAMBER_HIDE_KUBE") != "0") {
     const auto prefix = kubernetes::kube_hiding_prefix(home, {surroundings_.home()});
     if (prefix)
@@ -129,13 +144,8 @@ Result<std::string> RenderTools::output_of(const kubernetes::Command& command) c
   }
   options.arguments.push_back(program->string());
   options.arguments.insert(options.arguments.end(), command.arguments.begin() + 1, command.arguments.end());
-  options.environment = kubernetes::environment_for(surroundings_.environment, home, "/dev/null");
-  options.environment["GIT_TERMINAL_PROMPT"] = "0";
-  options.environment["TMPDIR"] = renderer_.scratch;
-  options.working_directory = command.folder;
   options.standard_output = output.get();
   options.standard_error = errors.get();
-  options.die_with_parent = true;
   const ExitStatus status = CHAMBER_TRY(watch_tool(CHAMBER_TRY(Process::spawn(options)), name, output));
   if (!status.success())
     return fail(ErrorKind::kInput, "{} failed ({}): {}", name, to_string(status), words_of_tool(errors));

@@ -6,6 +6,7 @@
 #include "fixtures/kubernetes/sources/renderer.h"
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/fd.h"
+#include "harness/session/platform/upstream_renderer.h"
 
 namespace chamber {
 
@@ -23,10 +24,12 @@ class RenderTools {
 
  private:
   [[nodiscard]] Result<std::string> output_of(const kubernetes::Command& command) const;
+  [[nodiscard]] SpawnOptions tool_options(const std::filesystem::path& directory) const;
 
   servers::Surroundings surroundings_;
   Fd lock_;  // of the temporary directory
   kubernetes::Renderer renderer_;
+  std::optional<UpstreamRenderer> upstream_;
 };
 
 }  // namespace chamber
