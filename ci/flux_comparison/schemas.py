@@ -13,7 +13,8 @@ from .repositories import Object
 TABLE = pathlib.Path("fixtures/kubernetes/sources/gitops/known_fields.yaml")
 MODULES = {"github.com/fluxcd/source-controller@v1.9.6": "config/crd/bases/*.yaml",
            "github.com/fluxcd/kustomize-controller@v1.9.6": "config/crd/bases/*.yaml",
-           "github.com/fluxcd/helm-controller@v1.6.3": "config/crd/bases/*.yaml"}
+           "github.com/fluxcd/helm-controller@v1.6.3": "config/crd/bases/*.yaml",
+           "github.com/argoproj/argo-cd/v3@v3.5.0": "manifests/crds/application*.yaml"}
 
 
 def published() -> Iterator[pathlib.Path]:

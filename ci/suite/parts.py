@@ -128,7 +128,7 @@ def integration_parts() -> Iterator[Part]:
         Ctest("scenario", 2),
         Command("ci/matrix-test"),
         Command("ci/installed-test"),
-        Command("ci/go-tests", files=r"^fixtures/components/identity/standin/\w+_test\.go$")))
+        Command("ci/go-tests", files=r"^fixtures/(components/identity/standin|kubernetes/sources/upstream)/\w+_test\.go$")))
 
 
 def scenario_parts(substrate: str) -> Iterator[Part]:
@@ -184,6 +184,10 @@ def kubernetes_parts() -> Iterator[Part]:
     yield Part("kind-cloudnative-pg", "the built-in CloudNativePG", WITH_OPERATOR, (Matrix("cloudnative-pg"),))
     yield Part("kind-cloudnative-pg-own", "CloudNativePG from an image, and on a team's manifests", WITH_OPERATOR,
                (Command("python3 harness/cli/on_kind/cloudnative_pg_itest.py", files=r"on_kind/cloudnative_pg_itest\.py$"),))
+    yield Part("flux-comparison", "rendering, against Flux's controllers and the published schemas",
+               (*WITH_SERVERS, needs.servers("source-controller kustomize-controller"), CLUSTER), (
+                   Command(f'python3 -m ci.flux_comparison {CHAMBER} --out "$RESULTS/flux-comparison"'),
+                   Command('PATH="$(ci/go-folder):$PATH" /usr/bin/python3 -m ci.flux_comparison.schemas')))
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
     yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
     yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,
