@@ -61,6 +61,7 @@ cases:
     files:
       app.yaml: {spec: {source: {path: plain, directory: {recurse: true, include: "*.{yaml,yml}", exclude: old/*}}}}
       plain/b.yaml: "# +argocd:skip-file-rendering\n{apiVersion: v1, kind: Secret, metadata: {name: b}}"
+      plain/notes.yaml: "a: ]"
       plain/old/c.yaml: {apiVersion: v1, kind: Secret, metadata: {name: c}}
     objects: {Deployment a: *a}
   the kustomization is edited:

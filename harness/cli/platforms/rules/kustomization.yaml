@@ -30,6 +30,12 @@ cases:
     files: {apps/a.yaml: {data: {a: "${A:=1} $${B} ${B^^} ${.x}"}}}
     variables: {B: b}
     fields: {ConfigMap a/data/a: "${A:=1} $${B} B ${.x}"}
+  a default that a missing Secret may override:
+    files:
+      cluster/apps.yaml: {spec: {postBuild: {substituteFrom: [{kind: Secret, name: away}]}}}
+      apps/a.yaml: {data: {a: "${A:=x}"}}
+    fields: {ConfigMap a/data/a: x}
+    reports: ${A} has its default
   the strategy Always:
     files: {cluster/apps.yaml: {spec: {postBuild: {substituteStrategy: Always}}}, apps/a.yaml: {data: {a: "${A:=x}"}}}
     fields: {ConfigMap a/data/a: x}
