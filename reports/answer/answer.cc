@@ -64,7 +64,9 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
     if (!text.empty() && answer.headline.find(text) == std::string::npos) answer.lines.push_back({label, text});
   };
   for (const std::string& reason : conclusion.reasons) add("Problem", reason);
+  add("Overload", report.overload);
   add("Test", test);
+  add("Coverage", report.risks);
   add("Downtime", downtime_sentences(report));
   add("Data", data_sentences(report.verdict));
   add("Errors", error_sentences(report));

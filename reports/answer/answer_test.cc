@@ -80,6 +80,47 @@ TEST(Answer, APassSaysWhatWasDoneAndWhatClientsSaw) {
   EXPECT_THAT(answer_line(report, "Errors"), HasSubstr("commonest error was \"500 local node not active"));
 }
 
+Report service_report(const History& history, std::map<std::string, std::string> plan = {}) {
+  Report report = judged_report(history, {});
+  plan.insert({{"load[0].workload", "shop.orders"}, {"stack.shop.engine", "service"}});
+  report.plan.by_path = std::move(plan);
+  add_history(history, "no such folder", report);
+  return report;
+}
+
+TEST(Answer, RetriesAreTestedOnlyByAnUnknownWriteThatCommitted) {
+  History history = appends_with(0, 0);
+  EXPECT_EQ(answer_line(judged_report(history, {}), "Coverage"), "");
+  EXPECT_THAT(
+      answer_line(service_report(history), "Coverage"),
+      AllOf(HasSubstr("No commit of shop.orders had an unknown outcome"), HasSubstr("No fault made a host silent")));
+  history.operations[30].outcome = Outcome::kUnknown;
+  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("none was seen to commit"));
+  history.operations[70].outcome = Outcome::kUnknown;
+  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("and 1 of them committed"));
+}
+
+TEST(Answer, CountsTheReadsThatALaggingStandbyWouldGetWrong) {
+  History history = appends_with(0, 0);
+  for (Event& event : history.events) event.subject = "delay postgres-0";
+  history.operations[30].outcome = history.operations[31].outcome = Outcome::kOk;
+  history.operations[31].function = Function::kRead;  // 250 ms after the write
+  const auto with_lag = [&](const char* lag) {
+    return answer_line(service_report(history, {{"faults[0].to", "postgres.replica"}, {"faults[0].add", lag}}),
+                       "Coverage");
+  };
+  EXPECT_THAT(with_lag("500ms"), StartsWith("1 read came within"));
+  EXPECT_THAT(with_lag("100ms"), HasSubstr("reads from standbys were not tested"));
+}
+
+TEST(Answer, OnlyRequestsThatWereSlowBeforeTheFaultAreOverload) {
+  History history = test_slow_history();
+  for (std::size_t i = 19; i < 50; ++i) history.operations[i].end += std::chrono::seconds(2);
+  EXPECT_EQ(answer_line(service_report(history), "Overload"), "");
+  for (std::size_t i = 9; i < 19; ++i) history.operations[i].end += std::chrono::seconds(2);
+  EXPECT_THAT(answer_line(service_report(history), "Overload"), HasSubstr("before the first fault: 10 of 19 requests"));
+}
+
 TEST(Answer, DuplicatesLeadEveryFormWithTheirLikelyCause) {
   const History history = appends_with(0, 7);
   const Report report = judged_report(history, {outage_checked(history, 2), acks_checked(history)});

@@ -9,6 +9,7 @@
 #include "harness/document/special_file.h"
 #include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
+#include "reports/answer/service_risks.h"
 #include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
 #include "reports/run/failure_time.h"
@@ -58,6 +59,8 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   report.timeline = builder.finish(history);
   report.errors = error_examples(history);
   add_outage_spans(history, folder, report);
+  report.risks = risk_sentences(history, report);
+  report.overload = overload_sentences(history, report);
 }
 
 ServerLogs logs_of_failure(const std::filesystem::path& folder, const Report& report) {

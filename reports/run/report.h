@@ -22,6 +22,9 @@ struct Report {
   ServerLogs logs = {};  // from the time of the failure; empty when no check failed
   PlanValues plan = {};
   std::vector<ErrorExample> errors = {};
+  // Of a team's own services; see reports/answer/service_risks.h.
+  std::string risks = {};
+  std::string overload = {};
 };
 
 // Names inside a run folder.
