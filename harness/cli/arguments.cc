@@ -436,10 +436,14 @@ void add_commands(CLI::App& app, Arguments& a) {
   get->add_flag("--dry-run", a.servers_get.dry_run, "Only print the names of the servers");
   CLI::App* const list =
       app.add_subcommand("list", "List the scenarios, or the workloads, faults and checks that they can use");
-  list->add_option("kind", a.kind, "scenarios, workloads, faults, checks, targets, components, budgets")
+  list->add_option("kind", a.list.kind, "scenarios, workloads, faults, checks, targets, components, budgets")
       ->type_name("KIND")
       ->capture_default_str();
-  list->add_flag("--markdown", a.markdown, "Print the scenarios as a Markdown table");
+  list->add_option("--component", a.list.component, "Only scenarios that load this component or inject a fault into it")
+      ->type_name("TEXT");
+  list->add_option("--fault", a.list.fault, "Only scenarios with this fault or action")->type_name("TEXT");
+  list->add_option("--on", a.list.substrate, "Only scenarios that run on this substrate")->type_name("SUBSTRATE");
+  list->add_flag("--markdown", a.list.markdown, "Print the scenarios as a Markdown table");
   CLI::App* const describe = app.add_subcommand(
       "describe", "Print a scenario with all defaults filled in, or describe a fault, workload or check");
   describe->add_option("scenario", a.describe.scenario, "The scenario's name")->type_name("SCENARIO");

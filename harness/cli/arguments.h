@@ -8,6 +8,7 @@
 #include "harness/cli/attach/attach_commands.h"
 #include "harness/cli/change/change_command.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/list_command.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/results_command.h"
 
@@ -38,8 +39,7 @@ struct Arguments {
   std::vector<std::string> words;
   ServersGetOptions servers_get;
   DescribeOptions describe;
-  std::string kind = "scenarios";
-  bool markdown = false;
+  ListOptions list;
   InitOptions init;
   std::string name;
   std::string from;

@@ -1,4 +1,4 @@
-// `chamber list`, `describe`, `report`, `servers`, `servers get`.
+// `chamber describe`, `report`, `servers`, `servers get`.
 #include <fmt/ranges.h>
 #include <unistd.h>
 
@@ -30,66 +30,6 @@ namespace chamber {
 namespace {
 
 namespace fs = std::filesystem;
-using nlohmann::json;
-
-Result<int> list_markdown(const language::Catalogue& catalogue) {
-  const language::Vocabulary& vocabulary = language::standard_vocabulary();
-  std::vector<language::Plan> plans;
-  const language::Reader reader(vocabulary);
-  for (const auto& entry : catalogue.entries()) {
-    const language::PlanRequest request{.file = entry.file, .scenarios = catalogue.folders()};
-    plans.push_back(CHAMBER_TRY(language::make_plan(request, reader)));
-  }
-  std::fputs(language::markdown_table(plans, language::standard_vocabulary()).c_str(), stdout);
-  return 0;
-}
-
-Result<int> list_words(const CommonOptions& options, const std::string& kind) {
-  json all = json::array();
-  for (const language::Word& word : CHAMBER_TRY(language::words_of(language::standard_vocabulary(), kind))) {
-    all.push_back({{"name", word.name}, {"about", word.doc}, {"parameters", word.parameters}});
-    if (options.json) continue;
-    const std::string parameters =
-        word.parameters.empty() ? "" : fmt::format(" [{}]", fmt::join(word.parameters, ", "));
-    std::fputs(fmt::format("{:32} {}{}\n", word.name, word.doc, parameters).c_str(), stdout);
-  }
-  if (options.json) std::puts(all.dump(2).c_str());
-  return 0;
-}
-
-// Whose it is, as a column; nothing where there is no team's own folder.
-std::string where_from(const language::Catalogue& catalogue, const language::CatalogueEntry& entry) {
-  if (catalogue.folders().size() < 2) return "";
-  constexpr std::string_view kHides = " (hides)";
-  const fs::path project = catalogue.folders().front().parent_path();
-  std::string theirs = project.filename().string();
-  if (theirs == "chamber") theirs = (project.parent_path().filename() / theirs).string();
-  const std::size_t width = theirs.size() + kHides.size();
-  if (!entry.hides.empty()) theirs += kHides;
-  return fmt::format("{:{}} ", entry.layer == 0 ? theirs : "chamber", width);
-}
-
-Result<int> list(const CommonOptions& options, const std::string& kind, bool markdown) {
-  if (kind != "scenarios") return list_words(options, kind);
-  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  if (markdown) return list_markdown(catalogue);
-  json entries = json::array();
-  for (const auto& entry : catalogue.entries()) {
-    entries.push_back({{"name", entry.name},
-                       {"family", entry.family},
-                       {"about", entry.about},
-                       {"mistake", entry.mistake},
-                       {"file", entry.file.string()},
-                       {"hides", entry.hides.string()}});
-    if (options.json) continue;
-    std::fputs(fmt::format("{:10} {:32} {}{}\n", entry.family, entry.name, where_from(catalogue, entry),
-                           entry.mistake.empty() ? entry.about : entry.mistake)
-                   .c_str(),
-               stdout);
-  }
-  if (options.json) std::puts(entries.dump(2).c_str());
-  return 0;
-}
 
 Result<std::string> schema_of(const std::string& name, const language::Vocabulary& vocabulary) {
   if (name == "scenario") return language::scenario_schema(vocabulary);
@@ -263,10 +203,6 @@ int report_error(const Error& error) {
 
 int finish(const Result<int>& code) {
   return code ? *code : report_error(code.error());
-}
-
-int list_command(const CommonOptions& options, const std::string& kind, bool markdown) {
-  return finish(list(options, kind, markdown));
 }
 
 int describe_command(const DescribeOptions& options) {

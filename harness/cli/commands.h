@@ -104,8 +104,6 @@ struct ServersGetOptions {
 };
 int servers_get_command(const ServersGetOptions& options);
 
-// `kind`: "scenarios", or the words of the language of one kind (scenarios/language/explain.h).
-int list_command(const CommonOptions& options, const std::string& kind, bool markdown);
 struct DescribeOptions {
   CommonOptions common;
   std::string scenario;

@@ -155,7 +155,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return app.get_subcommand("servers")->get_subcommands().empty() ? servers_command(a.common)
                                                                     : servers_get_command(a.servers_get);
   }
-  if (name == "list") return list_command(a.common, a.kind, a.markdown);
+  if (name == "list") return list_command(a.common, a.list);
   if (name == "describe") {
     a.describe.common = a.common;
     return describe_command(a.describe);
