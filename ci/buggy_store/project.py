@@ -38,6 +38,6 @@ def write_project(chamber: pathlib.Path, root: pathlib.Path, cases: list[Case]) 
     (root / ".chamber/services/store.yaml").write_text(json.dumps(service, indent=1))
     [scenario] = root.glob(f".chamber/scenarios/*/{SCENARIO}.yaml")
     lines = []
-    for line in scenario.read_text().splitlines(keepends=True):
+    for line in scenario.read_text().replace("store: 1", "store: 2").splitlines(keepends=True):
         lines += [line.replace("store.api", name_of(case)) for case in cases] if "store.api" in line else [line]
     scenario.write_text("".join(lines))

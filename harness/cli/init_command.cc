@@ -105,18 +105,33 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   return {};
 }
 
+// `api` as in the template, unless an existing service file has only other workloads.
+Result<std::string> workload_to_load(const std::string& name, const fs::path& file) {
+  std::error_code error;
+  if (!fs::exists(file, error)) return name + ".api";
+  const Declaration declaration{.file = file.string(), .text = CHAMBER_TRY(document::read_text(file))};
+  const auto workloads = CHAMBER_TRY(service::read_service_file(declaration, built_in_definitions())).workloads;
+  return name + "." + (workloads.empty() || workloads.contains("api") ? "api" : workloads.begin()->first);
+}
+
 Result<void> init_service(const std::string& name, const fs::path& ready, const fs::path& folder) {
   if (const std::string problem = service::name_problem(name, built_in_definitions()); !problem.empty())
     return fail(ErrorKind::kInput, "--service: {}", problem);
-  const auto text_for_it = [&](const char* file) -> Result<std::string> {
-    return std::regex_replace(CHAMBER_TRY(document::read_text(ready / "service" / file)), std::regex("SERVICE"), name);
+  const fs::path file = document::with_any_yaml_ending(folder / "services" / (name + ".yaml"));
+  const std::string workload = CHAMBER_TRY(workload_to_load(name, file));
+  const auto text_for_it = [&](const std::string& stem) -> Result<std::string> {
+    const std::string text = CHAMBER_TRY(document::read_text(ready / "service" / (stem + ".yaml")));
+    return std::regex_replace(std::regex_replace(text, std::regex("SERVICE[.]api"), workload), std::regex("SERVICE"),
+                              name);
   };
-  const fs::path file = folder / "services" / (name + ".yaml");
-  CHAMBER_CHECK(write_new(file, schema_line(file, "service.json") + CHAMBER_TRY(text_for_it("service.yaml"))));
-  CHAMBER_CHECK(write_new(folder / "scenarios/ours" / (name + "-survives-failover.yaml"),
-                          CHAMBER_TRY(text_for_it("scenario.yaml"))));
-  say(fmt::format("Next: edit {1}, then\n  chamber doctor {0}\n  chamber run {0}-survives-failover\n", name,
-                  shown(file)));
+  CHAMBER_CHECK(write_new(file, schema_line(file, "service.json") + CHAMBER_TRY(text_for_it("service"))));
+  std::string next = fmt::format("Next: edit {}, then\n  chamber doctor {}\n", shown(file), name);
+  for (const char* const trouble : {"failover", "silent-host", "stalled-commits", "lagging-standby"}) {
+    const std::string scenario = fmt::format("{}-survives-{}", name, trouble);
+    CHAMBER_CHECK(write_new(folder / "scenarios/ours" / (scenario + ".yaml"), CHAMBER_TRY(text_for_it(trouble))));
+    next += fmt::format("  chamber run {}\n", scenario);
+  }
+  say(next);
   return {};
 }
 
