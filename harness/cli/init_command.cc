@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <regex>
 
-#include "fixtures/kubernetes/sources/survey/survey.h"
+#include "fixtures/kubernetes/sources/survey/platform_text.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/file/validate.h"
 #include "harness/base/home.h"
@@ -20,6 +20,8 @@ namespace chamber {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr Duration kSurveyProgressEvery = std::chrono::seconds(2);
 
 void say(const std::string& text) {
   std::fputs(text.c_str(), stdout);
@@ -81,14 +83,20 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   kubernetes::Renderer& renderer = tools->renderer();
   if (!options.charts.empty())
     renderer.settings.charts[kubernetes::RenderSettings::kAnyChart] = fs::absolute(options.charts);
-  const auto survey = kubernetes::survey_repository(options.from, known_components().recognisers, renderer);
+  const auto on_step = [quiet = Deadline::in(kSurveyProgressEvery)](const std::string& step) mutable -> Result<void> {
+    if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
+    if (!quiet.expired()) return {};
+    std::fputs((step + "\n").c_str(), stderr);
+    quiet = Deadline::in(kSurveyProgressEvery);
+    return {};
+  };
+  const auto survey =
+      kubernetes::survey_repository({options.from, folder, on_step}, known_components().recognisers, renderer);
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
   if (!survey) return tl::unexpected(survey.error());
-  for (const std::string& line : survey->taken) say("taken     " + line + "\n");
-  for (const std::string& line : survey->left_out) say("left out  " + line + "\n");
-  for (const std::string& line : survey->warnings) say("warning   " + line + "\n");
+  say(survey->text());
   const fs::path file = document::with_any_yaml_ending(folder / "platform.yaml");
-  const std::string text = kubernetes::platform_text(*survey, folder, options.charts);
+  const std::string text = kubernetes::rendering::platform_text(*survey, folder, options.charts);
   const auto body_of = [](const fs::path& path) {
     const std::string whole = document::read_text(path).value_or("");
     return whole.starts_with(kSchemaComment) ? whole.substr(whole.find('\n') + 1) : whole;
