@@ -5,6 +5,7 @@ namespace chamber::test {
 namespace {
 
 using testing::AllOf;
+using testing::ContainsRegex;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -13,6 +14,16 @@ constexpr const char* kThreeNodes = "{server: {ha: {enabled: true, raft: {enable
 class InitFrom : public RepositoryTest {
  protected:
   Ended init() { return chamber({"init", "--from", root_ / "repo"}); }
+  void copy_case(const std::string& name) {
+    fs::copy(cases() / "init" / name, root_ / "repo", fs::copy_options::recursive);
+  }
+  // Adds the first source that `init` offers.
+  void follow_advice(const std::string& out) {
+    const std::string lead = "add to `source`: ";
+    ASSERT_THAT(out, HasSubstr(lead));
+    const std::size_t start = out.find(lead) + lead.size();
+    put(".chamber/platform.yaml", text_of(platform()) + "  " + out.substr(start, out.find('\n', start) - start));
+  }
   // With the two lines that a user without a network adds.
   Ended doctor_offline() {
     put_platform(text_of(platform()));
@@ -29,7 +40,7 @@ TEST_F(InitFrom, PicksOneFluxClusterAndOnlyItsPlatform) {
   const Ended ended = init();
   ASSERT_EQ(ended.code, 0) << ended.err;
   EXPECT_THAT(ended.out,
-              AllOf(HasSubstr("clusters/dev: another cluster"), HasSubstr("1 more (1 judged only by name): shop")));
+              AllOf(HasSubstr("clusters/dev looks like another cluster"), HasSubstr("1 more (1 not rendered): shop")));
   EXPECT_THAT(text_of(platform()),
               testing::EndsWith("  - flux: ../clusters/production\n    only:\n      - HelmRelease/team/safe\n"));
   const Ended examined = doctor_offline();
@@ -93,11 +104,116 @@ TEST_F(InitFrom, TakesADirectoryOfManifestsOnlyIfItHasNothingElse) {
 
 TEST_F(InitFrom, WritesNothingWithoutAKnownComponent) {
   put("clusters/a/all.yaml", kHelmRepository + flux_kustomization("apps", "apps"));
-  put("apps/all.yaml", "apiVersion: [\n");
+  put("apps/all.yaml", "apiVersion: [  # vault\n");
   const Ended ended = init();
   EXPECT_EQ(ended.code, 2);
   EXPECT_THAT(ended.err, AllOf(HasSubstr("deploys a known component"), HasSubstr("apps/all.yaml:")));
   EXPECT_FALSE(fs::exists(platform()));
+}
+
+TEST_F(InitFrom, TakesAManifestBesideAKustomization) {
+  copy_case("manifest-beside-a-kustomization");
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), AllOf(HasSubstr("- manifests: ../files\n"), HasSubstr("- kustomize: ../keys\n")));
+}
+
+TEST_F(InitFrom, OffersAWorkingLineForValuesThatNoReleaseUses) {
+  copy_case("values-file-without-a-release");
+  const Ended ended = init();
+  EXPECT_THAT(ended.out, HasSubstr("values for the chart vault; no release"));
+  follow_advice(ended.out);
+  EXPECT_THAT(doctor_offline().out, ContainsRegex("can be run[^\n]*vault-leader-killed"));
+}
+
+TEST_F(InitFrom, TakesTheUnsealer) {
+  copy_case("unsealer-left-out");
+  EXPECT_THAT(init().out,
+              AllOf(HasSubstr("taken     Deployment/keys/opener: an unsealer"), Not(HasSubstr("left out"))));
+  EXPECT_THAT(text_of(platform()), HasSubstr("- Deployment/keys/opener\n"));
+}
+
+TEST_F(InitFrom, TakesTheLargerDatabaseAlthoughItsSuperuserIsOff) {
+  copy_case("smaller-database-chosen");
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), AllOf(HasSubstr("- Cluster/data/large\n"), Not(HasSubstr("small"))));
+}
+
+TEST_F(InitFrom, SeesAResourceInAnotherApiVersion) {
+  copy_case("crunchy-api-v1");
+  EXPECT_THAT(init().out, ContainsRegex("PostgresCluster/data/books[^\n]*detected but not tested"));
+  EXPECT_THAT(doctor(root_ / "repo/all.yaml").out, HasSubstr("Crunchy's operator is not supported"));
+}
+
+TEST_F(InitFrom, TakesADatabaseBesideAMissingChart) {
+  copy_case("database-beside-a-remote-chart");
+  const auto expect_database = [&](const char* layout) {
+    fs::remove(platform());
+    EXPECT_THAT(init().out, HasSubstr("taken     Cluster/data/books: postgres")) << layout;
+    EXPECT_THAT(doctor_offline().out, HasSubstr("books-rw")) << layout;
+  };
+  expect_database("another source");
+  put("shop/kustomization.yaml",
+      "{resources: [books.yaml], helmCharts: [{name: web, repo: 'https://a.example.test'}]}");
+  expect_database("helmCharts");
+  put("shop/templates/books.yaml", text_of(root_ / "repo/shop/books.yaml"));
+  fs::remove(root_ / "repo/shop/kustomization.yaml");
+  put("shop/Chart.yaml", R"({apiVersion: v2, name: all, version: 1.0.0,
+      dependencies: [{name: web, version: 1.0.0, repository: "https://a.example.test"}]})");
+  expect_database("an umbrella chart");
+  put_platform("source: [{argocd: ../argo, only: [shop]}]");
+  EXPECT_THAT(doctor(platform()).err, HasSubstr("cannot get the chart"));
+}
+
+TEST_F(InitFrom, TakesThePoolerAndEitherAllOrNoneOfThePolicies) {
+  copy_case("pooler-left-out");
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()),
+              AllOf(HasSubstr("- Pooler/db/main-pooler\n"), HasSubstr("- NetworkPolicy/db/same-namespace-only\n")));
+  put("db/allow.yaml", "{apiVersion: cilium.io/v2, kind: CiliumNetworkPolicy, metadata: {name: a, namespace: db}}");
+  EXPECT_THAT(init().out, HasSubstr("left out  NetworkPolicy/db/same-namespace-only"));
+}
+
+TEST_F(InitFrom, ListsWhatTheClusterDoesNotReachAndWhatDoesNotRender) {
+  copy_case("unsealer-left-out");
+  put("apps/shop.yaml", kHelmRepository + helm_release("shop", "any", "values: {image: {repository: postgres}}"));
+  put("old/blobs.yaml", text_of(cases() / "init/manifest-beside-a-kustomization/files/blobs.yaml"));
+  put("terraform/main.tf", "resource \"helm_release\" \"login\" {\n  chart = \"zitadel\"\n}\n");
+  EXPECT_THAT(init().out,
+              AllOf(HasSubstr("possibly postgres: the image postgres"), HasSubstr(": - HelmRelease/team/shop\n"),
+                    HasSubstr("- {manifests: ../old}\n"), HasSubstr("main.tf:2: possibly identity")));
+}
+
+TEST_F(InitFrom, FindsAnApplicationThatItsOwnKustomizationLeavesOut) {
+  copy_case("manifest-beside-a-kustomization");
+  put("keys/app.yaml", argo_application("keys", "{repoURL: 'https://git.example.test/a/b', path: keys}"));
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), HasSubstr("- argocd: ../keys/app.yaml\n"));
+}
+
+TEST_F(InitFrom, TakesTheFilesThatAPlainManifestRefersTo) {
+  put("blobs.yaml", text_of(cases() / "init/manifest-beside-a-kustomization/files/blobs.yaml"));
+  put("login.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: files}}");
+  put("other.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: other, namespace: files}}");
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()),
+              testing::EndsWith("source:\n  - manifests: ../login.yaml\n  - manifests: ../blobs.yaml\n"));
+}
+
+using LocalCharts = InitFrom;
+
+TEST_F(LocalCharts, TheNearestVersionIsTaken) {
+  EXPECT_THAT(doctor(cases() / "init/oldest-chart-taken/platform.yaml").out, HasSubstr("version 2.5.0"));
+}
+
+TEST_F(LocalCharts, ANamesakeReplacesADependencyOnlyIfItIsMapped) {
+  copy_case("dependency-by-name");
+  const std::string line = R"(charts: {"dashboards.example.test/cluster": charts/cluster, "*": charts})";
+  const Ended refused = doctor(root_ / "repo/platform.yaml");
+  EXPECT_EQ(refused.code, 2);
+  EXPECT_THAT(refused.err, HasSubstr(line));
+  put("platform.yaml", "source: [{helm: charts/operator}]\noffline: true\n" + line);
+  const Ended mapped = doctor(root_ / "repo/platform.yaml");
+  EXPECT_THAT(mapped.out + mapped.err, HasSubstr("not-deployed"));
 }
 
 }  // namespace
