@@ -24,6 +24,7 @@
 #include "scenarios/language/name_remark.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -65,6 +66,7 @@ Result<int> describe(const DescribeOptions& options) {
   if (const std::string remark = language::name_remark(plan); !remark.empty()) {
     std::fputs(fmt::format("{}\n", remark).c_str(), stderr);
   }
+  if (plan.stretch) std::fputs((language::stretch_note(plan) + "\n").c_str(), stderr);
   if (options.common.json) {
     std::puts(language::to_json(plan).dump(2).c_str());
     return 0;
