@@ -199,6 +199,17 @@ TEST_F(InitFrom, TakesTheFilesThatAPlainManifestRefersTo) {
               testing::EndsWith("source:\n  - manifests: ../login.yaml\n  - manifests: ../blobs.yaml\n"));
 }
 
+TEST_F(InitFrom, TakesOneDestinationOfArgoCd) {
+  put("keys/safe.yaml", text_of(cases() / "14-one-vault-node/safe.yaml"));
+  for (const std::string cluster : {"dev", "production"}) {
+    std::string app = argo_application(cluster, "{repoURL: 'https://git.example.test/a/b', path: keys}");
+    put("apps/" + cluster + ".yaml", app.insert(app.find("namespace: team"), "name: " + cluster + ", "));
+  }
+  EXPECT_THAT(init().out, HasSubstr("it is deployed to the cluster dev"));
+  EXPECT_THAT(text_of(platform()), HasSubstr("destination: production\n"));
+  EXPECT_EQ(doctor_offline().code, 0);
+}
+
 using LocalCharts = InitFrom;
 
 TEST_F(LocalCharts, TheNearestVersionIsTaken) {
