@@ -57,6 +57,16 @@ std::string undecided_sentences(const Verdict& verdict, const std::string& headl
   return first_sentences(undecided);
 }
 
+// The hooks and Jobs that did not succeed. The verdict is about a platform without their work.
+std::string installation_sentences(const RunRecord& record) {
+  std::string text;
+  if (!record.platform) return text;
+  for (const auto& remark : record.platform->remarks) {
+    if (remark.affects == "installation") add_sentence(text, fmt::format("{}: {}.", remark.seen_in, remark.text));
+  }
+  return text;
+}
+
 RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, const std::string& test) {
   const RunDiagnosis diagnosis = diagnose_run(report, conclusion);
   RunAnswer answer{diagnosis.headline, {}, diagnosis.command};
@@ -65,6 +75,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   };
   for (const std::string& reason : conclusion.reasons) add("Problem", reason);
   add("Overload", report.overload);
+  add("Installation", installation_sentences(report.record));
   add("Test", test);
   add("Coverage", report.risks);
   add("Downtime", downtime_sentences(report));

@@ -40,6 +40,14 @@ std::string answer_line(const Report& report, const std::string& label) {
   return "";
 }
 
+TEST(FailedHook, IsNamedBesideTheVerdict) {
+  Report report = judged_report(test_slow_history(), {});
+  report.record.platform = RunRecord::Platform{
+      .file = "platform.yaml",
+      .remarks = {{"one node", "Pod a/b"}, {"the hook setup failed", "Job a/setup", "installation"}}};
+  EXPECT_EQ(answer_line(report, "Installation"), "Job a/setup: the hook setup failed.");
+}
+
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
 History appends_with(int lost, int doubled) {
   History history = test_slow_history();

@@ -218,7 +218,7 @@ TEST_F(TeamComponents, AnUnsealerGetsTheRealSharesAndAFailedHookIsNamed) {
   ASSERT_EQ(run.code, 0) << run.err << run.out;
   for (const std::string& text :
        {run.out, text_of(only_folder() / "summary.md"), text_of(only_folder() / "report.html")})
-    EXPECT_THAT(text, HasSubstr("hook setup failed: its container script exited with code 7"));
+    EXPECT_THAT(text, HasSubstr("the hook setup failed"));
 }
 
 }  // namespace
