@@ -178,9 +178,9 @@ TEST_F(InitFrom, ListsWhatTheClusterDoesNotReachAndWhatDoesNotRender) {
   put("apps/shop.yaml", kHelmRepository + helm_release("shop", "any", "values: {image: {repository: postgres}}"));
   put("old/blobs.yaml", text_of(cases() / "init/manifest-beside-a-kustomization/files/blobs.yaml"));
   put("terraform/main.tf", "resource \"helm_release\" \"login\" {\n  chart = \"zitadel\"\n}\n");
-  EXPECT_THAT(init().out,
-              AllOf(HasSubstr("possibly postgres: the image postgres"), HasSubstr(": - HelmRelease/team/shop\n"),
-                    HasSubstr("- {manifests: ../old}\n"), HasSubstr("main.tf:2: possibly identity")));
+  EXPECT_THAT(init().out, AllOf(HasSubstr("HelmRelease/team/shop: postgres, judged by name"),
+                                HasSubstr(": - HelmRelease/team/shop\n"), HasSubstr("- {manifests: ../old}\n"),
+                                HasSubstr("main.tf:2: possibly identity")));
 }
 
 TEST_F(InitFrom, FindsAnApplicationThatItsOwnKustomizationLeavesOut) {
@@ -208,6 +208,23 @@ TEST_F(InitFrom, TakesOneDestinationOfArgoCd) {
   EXPECT_THAT(init().out, HasSubstr("it is deployed to the cluster dev"));
   EXPECT_THAT(text_of(platform()), HasSubstr("destination: production\n"));
   EXPECT_EQ(doctor_offline().code, 0);
+}
+
+TEST_F(InitFrom, NamesTheDatabaseOfAKustomizationThatDoesNotBuild) {
+  copy_case("manifest-beside-a-kustomization");
+  put("shop/books.yaml", text_of(cases() / "init/database-beside-a-remote-chart/shop/books.yaml"));
+  put("shop/kustomization.yaml", "resources: [books.yaml, missing.yaml]");
+  EXPECT_THAT(init().out, AllOf(HasSubstr("shop: postgres, judged by name"), HasSubstr("missing.yaml")));
+}
+
+TEST_F(InitFrom, TakesOnlyTheServerOutOfThousandsOfApplications) {
+  for (int i = 0; i < 3000; ++i) {
+    put(fmt::format("apps/a{}.yaml", i),
+        "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a" + std::to_string(i) + "}, spec: {template: {}}}");
+  }
+  put("apps/safe.yaml", text_of(cases() / "14-one-vault-node/safe.yaml"));
+  EXPECT_THAT(init().out, HasSubstr("3000 more"));
+  EXPECT_THAT(text_of(platform()), testing::EndsWith("source:\n  - manifests: ../apps/safe.yaml\n"));
 }
 
 using LocalCharts = InitFrom;
