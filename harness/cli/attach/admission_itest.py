@@ -42,6 +42,7 @@ class Admission(unittest.TestCase):
         (self.directory / "kubectl").chmod(0o700)
         self.write("chamber", metadata={"uid": "u-1"})
         self.write("team", metadata={"name": "team", "annotations": {"chamber/consent": "u-1 pod until 2999-01-01"}})
+        self.write("v1", resources=[{"name": "clusters", "kind": "Cluster", "namespaced": True}])
         self.write("clusters", items=[named("main", spec={"instances": 3, "maxSyncReplicas": 1})])
         self.write("services", items=[named("main-rw", spec={"clusterIP": "127.0.0.1", "ports": [{"port": 5432}]})])
         self.write_full_budget("primary")
@@ -62,7 +63,8 @@ class Admission(unittest.TestCase):
             labels = {"podRole": "instance", "cluster": "main", "instanceName": name, "instanceRole": role}
             metadata = {"labels": {f"cnpg.io/{key}": value for key, value in labels.items()},
                         "ownerReferences": [{"kind": "Cluster", "name": "main"}]}
-            pods.append(named(name, metadata=metadata, spec=spec, status={"phase": "Running"}))
+            status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+            pods.append(named(name, metadata=metadata, spec=spec, status=status))
         self.write("pods", items=pods)
 
     def chamber(self, *words: str) -> subprocess.CompletedProcess[str]:
