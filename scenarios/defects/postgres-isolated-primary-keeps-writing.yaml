@@ -6,14 +6,14 @@ load:
   - {workload: postgres.append, rate: 20/s, keys: 20, timeout: 2s, clients: 64}
 faults:
   - {at: 2s, do: partition_node, target: postgres.primary, for: 17s}
-duration: 27s
+duration: 33s
 checks:
   - {outage: postgres.append, at_most: postgres.failover_budget, total: postgres.failover_budget}
   - {roles_changed: postgres.primary}
 known_defects:
   - server: cloudnative-pg
     versions: ">=1.27, <1.31"
-    checks: [no split brain]
+    checks: [no split brain, no_lost_acks postgres.append, no_stale_reads postgres.append]
     after: partition_node
     about: "Open sessions keep committing on an isolated primary during its smart shutdown; `smartShutdownTimeout: 0` ends them."
     upstream: cloudnative-pg/cloudnative-pg#11280
