@@ -152,9 +152,11 @@ void expect_faults_outlast_the_lock(const std::vector<std::string>& overrides) {
     request.overrides = overrides;
     const language::Plan plan = language::make_plan(request, reader).value();
     const language::Parameters& settings = plan.stack.find("postgres")->settings;
-    const Duration failover = *settings.get<Duration>("ttl") + 2 * *settings.get<Duration>("loop_wait");
-    for (const language::FaultEntry& fault : faults_that_await_the_lock(plan))
-      EXPECT_GT(seconds(**fault.length), seconds(failover)) << name << ": " << fault.name();
+    for (const language::FaultEntry& fault : faults_that_await_the_lock(plan)) {
+      const int loops = *fault.kind == "drain" ? 0 : 2;  // an evicted Patroni releases the lock before it expires
+      const Duration needed = *settings.get<Duration>("ttl") + loops * *settings.get<Duration>("loop_wait");
+      EXPECT_GT(seconds(**fault.length), seconds(needed)) << name << ": " << fault.name();
+    }
     ++tested;
   }
   EXPECT_GE(tested, 11);
