@@ -42,7 +42,6 @@ class Admission(unittest.TestCase):
         (self.directory / "kubectl").chmod(0o700)
         self.write("chamber", metadata={"uid": "u-1"})
         self.write("team", metadata={"name": "team", "annotations": {"chamber/consent": "u-1 pod until 2999-01-01"}})
-        self.write("v1", resources=[{"name": "clusters", "kind": "Cluster", "namespaced": True}])
         self.write("clusters", items=[named("main", spec={"instances": 3, "maxSyncReplicas": 1})])
         self.write("services", items=[named("main-rw", spec={"clusterIP": "127.0.0.1", "ports": [{"port": 5432}]})])
         self.write_full_budget("primary")
