@@ -1,6 +1,6 @@
 # exit: 0
 # prints: with the keys in Secret keys/shares
-# omits: generated
+# omits: : generated
 # omits: front-door
 source:
   - {manifests: safe.yaml}
