@@ -49,6 +49,12 @@ cases:
       apps/b.yaml: {<<: *map, metadata: {name: b}}
       apps/.c.yaml: &hidden {<<: *map, metadata: {name: c}}
     objects: {ConfigMap c: *hidden}
+  the default ignore rules:
+    files: {apps/.github/c.yaml: *hidden}
+    objects: {ConfigMap a: *map}
+  a rule anywhere turns off the default rules:
+    files: {apps/.github/c.yaml: *hidden, docs/.sourceignore: "*.md"}
+    objects: {ConfigMap a: *map, ConfigMap c: *hidden}
   an object that Flux does not apply:
     files: {apps/a.yaml: {metadata: {annotations: {kustomize.toolkit.fluxcd.io/ssa: Ignore}}}}
     objects: {}
