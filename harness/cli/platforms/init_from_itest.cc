@@ -217,6 +217,26 @@ TEST_F(InitFrom, NamesTheDatabaseOfAKustomizationThatDoesNotBuild) {
   EXPECT_THAT(init().out, AllOf(HasSubstr("shop: postgres, judged by name"), HasSubstr("missing.yaml")));
 }
 
+TEST_F(InitFrom, DoesNotListARenamedDatabaseAsLeftOut) {
+  copy_case("database-beside-a-remote-chart");
+  put("argo/shop.yaml", argo_application("shop", "{repoURL: own, path: shop}"));
+  put("shop/kustomization.yaml", "{resources: [books.yaml, ../base/crd.yaml], namePrefix: old-}");
+  EXPECT_THAT(init().out, AllOf(HasSubstr("Cluster/data/old-books"), Not(HasSubstr("no such server"))));
+}
+
+TEST_F(InitFrom, DoesNotTakeAnApplicationForTheServerOfItsChild) {
+  put("apps/vault.yaml", R"(apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: vault}
+spec:
+  source: {repoURL: "https://git.example.test/a/vault-helm", path: ., helm: {valuesObject: {image: hashicorp/vault}}}
+)");
+  put("apps/all.yaml", argo_application("all", "{repoURL: own, path: all}"));
+  put("apps/kustomization.yaml", "resources: [all.yaml, vault.yaml]");
+  put("all/kustomization.yaml", "resources: [../apps/vault.yaml, missing.yaml]");
+  EXPECT_THAT(init().out, AllOf(HasSubstr("taken     Application/argocd/vault: vault"), Not(HasSubstr("all: vault"))));
+}
+
 TEST_F(InitFrom, TakesOnlyTheServerOutOfThousandsOfApplications) {
   for (int i = 0; i < 3000; ++i) {
     put(fmt::format("apps/a{}.yaml", i),
