@@ -53,3 +53,8 @@ cases:
   a generator that needs a service:
     files: {set.yaml: {spec: {generators: [{pullRequest: {github: {repo: r}}}]}}}
     error: "set.yaml:10:9: spec.generators.0.pullRequest is not supported"
+  a hidden file of parameters:
+    files:
+      db/.app.yaml: {name: db, number: 3}
+      set.yaml: {spec: {generators: [{git: {repoURL: own, files: [{path: "*/.app.yaml"}]}}]}}
+    fields: {Secret a/metadata/namespace: db-03}

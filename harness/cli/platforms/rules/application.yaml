@@ -106,3 +106,13 @@ cases:
   an unknown field:
     files: {app.yaml: {spec: {source: {helm: {valuesFiles: [settings/2.yaml]}}}}}
     reports: did you mean "valueFiles"?
+  an upgrade hook runs in the first sync:
+    files:
+      chart/templates/hook.yaml: {apiVersion: v1, kind: Secret, metadata: {name: h, annotations: {helm.sh/hook: post-upgrade}}}
+    fields: {Secret h/metadata/annotations: {helm.sh/hook: "post-upgrade,post-install"}}
+  a pinned revision:
+    files: {app.yaml: {spec: {source: {targetRevision: v1.0.0}}}}
+    reports: your working tree is read in place of a/b at v1.0.0
+  another repository with the same path:
+    files: {.git/config: "url = https://git.example.test/a/own.git"}
+    reports: a/b, which is not one of its remotes

@@ -63,3 +63,15 @@ cases:
       chart/templates/hook.yaml: {apiVersion: v1, kind: Secret, metadata: {name: h, annotations: {helm.sh/hook: pre-install}}}
       cluster/r.yaml: {spec: {postRenderStrategy: nohooks, commonMetadata: {labels: {a: b}}}}
     fields: {Probe p/metadata/labels/a: b, Secret h/kind: Secret, Secret h/metadata/labels: null}
+  a release that is declared twice:
+    files:
+      cluster/s.yaml: {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: r}, spec: {values: {replicas: 3}}}
+    reports: is declared again with another spec
+  an object that is declared twice:
+    files: {cluster/t.yaml: {apiVersion: v1, kind: ConfigMap, metadata: {name: s}, data: {count: "1"}}}
+    reports: with other content
+  a chart at a pinned revision:
+    files:
+      cluster/git.yaml:
+        {apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: flux-system}, spec: {url: u, ref: {tag: v1}}}
+    reports: your working tree is read in place of u at v1
