@@ -85,7 +85,10 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
   if (!run.is_replay && run.change == nullptr) {
     const std::string before = language::stretch_note(run.plan);
     run.plan = stretched_for(platform, std::move(run.plan));
-    if (run.plan.stretch && language::stretch_note(run.plan) != before) {
+    const std::string after = language::stretch_note(run.plan);
+    if (run.plan.stretch && after != before && run.plan.stretch->factor <= 1) {
+      progress.line(after);
+    } else if (run.plan.stretch && after != before) {
       record.stretched = run.plan.stretch->factor;
       record.why_stretched = run.plan.stretch->why;
       progress.line(fmt::format("its times are {:.1f} times as long: {}", record.stretched, record.why_stretched));

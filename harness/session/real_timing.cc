@@ -4,6 +4,7 @@
 #include "fixtures/servers/locate.h"
 #include "harness/session/platform/platform_fit.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/times/own_limits.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/words/words.h"
 
@@ -13,7 +14,8 @@ language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan) 
   const auto tested = tested_by(platform, plan);
   if (tested.empty()) return plan;
   const FoundComponent& slowest = *std::ranges::max(tested, {}, &FoundComponent::slower);
-  plan = language::stretched(std::move(plan), slowest.slower, slowest.why_slower);
+  const auto stretch = platform.is_built_in ? language::stretched_keeping_own_limits : language::stretched;
+  plan = stretch(std::move(plan), slowest.slower, slowest.why_slower);
   for (const FoundComponent* const found : tested) {
     const auto& adoption = find_definition(definitions(), found->component)->adoption;
     if (!adoption || adoption->long_outage == nullptr) continue;

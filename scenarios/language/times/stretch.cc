@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "harness/cell/target_list.h"
+#include "scenarios/language/times/own_limits.h"
 
 namespace chamber::language {
 namespace {
@@ -108,7 +109,7 @@ Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& 
       plan.stretch = Stretch{1, fmt::format("{}, but {}", real.about, why)};
     }
   }
-  return stretched(std::move(plan), most.factor, most.why);
+  return stretched_keeping_own_limits(std::move(plan), most.factor, most.why);
 }
 
 std::string stretch_note(const Plan& plan) {

@@ -111,6 +111,37 @@ TEST(Stretch, TimesThatWereWrittenForATimeoutStay) {
   }
 }
 
+double limit_seconds(const language::Plan& plan, std::size_t check, const char* name) {
+  return seconds(plan.checks.at(check).parameters.get<language::Budget>(name)->fixed);
+}
+
+TEST(Stretch, ATeamsOwnLimitIsNotLoosened) {
+  for (const bool fails_over : {false, true}) {
+    const std::string text = std::string(R"(
+name: x
+about: The RTO is 15 s.
+stack: {postgres: {nodes: 3, patroni: 4.1.5}}
+load: [{workload: postgres.append, rate: 5/s}]
+faults: [{at: 2s, do: kill, target: postgres.primary, for: 10s}]
+duration: 40s
+checks:
+  - {outage: postgres.append, at_most: 15s}
+)") + (fails_over ? "  - {roles_changed: postgres.primary}\n" : "");
+    const auto plan = language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()).value();
+    EXPECT_EQ(limit_seconds(plan, 0, "at_most"), 15);
+    EXPECT_EQ(fault_seconds(plan), fails_over ? 25 : 10);
+    EXPECT_THAT(stretch_note(plan), testing::HasSubstr("your own limits"));
+  }
+}
+
+TEST(Stretch, ALimitFromTheCommandStaysBesideABuiltInOneThatFollows) {
+  auto request = language::Catalogue::open().value().request("store-leader-stands-still").value();
+  request.overrides = {kPatroni4, "checks[1].at_most=500ms"};
+  const auto plan = language::make_plan(request, language::standard_vocabulary()).value();
+  EXPECT_EQ(limit_seconds(plan, 1, "at_most"), 0.5);
+  EXPECT_EQ(limit_seconds(plan, 1, "total"), 2.5);
+}
+
 TEST(Stretch, APlatformAndAStackDoNotMultiply) {
   const language::Plan plan = plan_with_stack("postgres: 3", {kPatroni4});
   EXPECT_EQ(fault_seconds(stretched(plan, 2, "a platform")), 25);
