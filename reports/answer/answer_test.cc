@@ -113,12 +113,35 @@ TEST(Answer, CountsTheReadsThatALaggingStandbyWouldGetWrong) {
   for (Event& event : history.events) event.subject = "delay postgres-0";
   history.operations[30].outcome = history.operations[31].outcome = Outcome::kOk;
   history.operations[31].function = Function::kRead;  // 250 ms after the write
-  const auto with_lag = [&](const char* lag) {
-    return answer_line(service_report(history, {{"faults[0].to", "postgres.replica"}, {"faults[0].add", lag}}),
-                       "Coverage");
+  const auto with_lag = [&](const char* lag, const char* target = "postgres.primary") {
+    return answer_line(
+        service_report(history,
+                       {{"faults[0].target", target}, {"faults[0].to", "postgres.replica"}, {"faults[0].add", lag}}),
+        "Coverage");
   };
   EXPECT_THAT(with_lag("500ms"), StartsWith("1 read came within"));
   EXPECT_THAT(with_lag("100ms"), HasSubstr("reads from standbys were not tested"));
+  EXPECT_THAT(with_lag("500ms", "shop.all"), Not(HasSubstr("lag")));
+}
+
+TEST(Answer, DuplicatesShowThatRetriesWereTested) {
+  const History history = appends_with(0, 7);
+  Report report = service_report(history);
+  report.verdict = Verdict::of({acks_checked(history)});
+  add_history(history, "no such folder", report);
+  EXPECT_THAT(answer_line(report, "Coverage"), StartsWith("No fault made a host silent"));
+}
+
+TEST(Answer, ASilentHostTestsTimeoutsOnlyIfItsConnectionsStayOpen) {
+  History history = appends_with(0, 0);
+  for (Event& event : history.events) event.subject = "partition postgres-0";
+  const auto with_sessions = [&](const char* sessions) {
+    return answer_line(
+        service_report(history, {{"faults[0].target", "postgres.primary"}, {"stack.loadbalancer.sessions", sessions}}),
+        "Coverage");
+  };
+  EXPECT_THAT(with_sessions("keep"), HasSubstr("A host was silent for 8 s."));
+  EXPECT_THAT(with_sessions("close"), HasSubstr("`sessions: keep`"));
 }
 
 TEST(Answer, OnlyRequestsThatWereSlowBeforeTheFaultAreOverload) {

@@ -6,6 +6,7 @@
 
 #include "harness/document/quantity.h"
 #include "reports/answer/observations.h"
+#include "reports/answer/symptoms.h"
 #include "reports/format/figures.h"
 
 namespace chamber {
@@ -58,7 +59,17 @@ std::string retry_sentence(const History& history, const std::string& name, cons
     for (const std::int64_t value : history.payload_of(*one)) applied += unseen.erase(value);
   }
   if (applied == 0) return writes + ", but none was seen to commit, so retries were not tested.";
-  return fmt::format("{}, and {} of them committed, so a retry would apply them twice.", writes, count_text(applied));
+  return fmt::format("{}, and {} of them committed. That tests retries if the service's own query failed or timed out.",
+                     writes, count_text(applied));
+}
+
+// A retry that succeeds within the load's timeout leaves no unknown outcome, only its duplicate.
+bool has_duplicated_writes(const Verdict& verdict, const std::string& name) {
+  const auto is_duplicate = [&](const Symptom& symptom) {
+    return symptom.kind == Symptom::Kind::kDuplicated && subject_of_check(*symptom.check) == name;
+  };
+  return std::ranges::any_of(symptoms_of(verdict), is_duplicate) ||
+         std::ranges::any_of(tolerated_symptoms_of(verdict), is_duplicate);
 }
 
 // Successful reads that began less than `lag` after a write of their key began, and after it was acknowledged.
@@ -85,7 +96,9 @@ std::string lag_sentence(const History& history, const Report& report, const Ser
   const std::vector<FaultSpan>& faults = report.timeline.faults;
   const auto lag = document::parse_duration(report.plan.at("faults[0].add"));
   if (faults.size() != 1 || !faults.front().proved.value_or(false) || !lag) return "";
-  if (!report.plan.at("faults[0].to").ends_with(".replica")) return "";
+  if (!report.plan.at("faults[0].target").ends_with(".primary") ||
+      !report.plan.at("faults[0].to").ends_with(".replica") || report.plan.at("faults[0].direction") == "in")
+    return "";
   if (std::ranges::none_of(operations, [](const Operation* one) { return stores_one_value(*one); })) return "";
   const std::size_t reads = reads_within_lag(history, operations, faults.front(), *lag);
   if (reads == 0) return "No read came within the standbys' lag after a write, so reads from standbys were not tested.";
@@ -102,7 +115,11 @@ std::string silence_sentence(const Report& report) {
   const FaultSpan& fault = faults.front();
   const bool isolates = fault.name.starts_with("partition ") && report.plan.at("faults[0].to").empty();
   if (faults.size() != 1 || !isolates || !fault.proved.value_or(false) || !fault.end_s) return "";
-  return fmt::format("A host was silent for {}.", seconds_text(*fault.end_s - fault.start_s));
+  const bool closed = report.plan.at("faults[0].target").ends_with(".primary") &&
+                      report.plan.at("stack.loadbalancer.sessions") == "close";
+  return fmt::format(
+      "A host was silent for {}{}.", seconds_text(*fault.end_s - fault.start_s),
+      closed ? ", but the load balancer closes such connections; set its `sessions: keep` to test timeouts" : "");
 }
 
 }  // namespace
@@ -113,7 +130,7 @@ std::string risk_sentences(const History& history, const Report& report) {
   if (services.empty() || leading == nullptr || report.timeline.faults.empty()) return "";
   const auto& [name, operations] = services.contains(leading->name) ? *services.find(leading->name) : *services.begin();
   std::string text = lag_sentence(history, report, operations);
-  add_sentence(text, retry_sentence(history, name, operations));
+  if (!has_duplicated_writes(report.verdict, name)) add_sentence(text, retry_sentence(history, name, operations));
   add_sentence(text, silence_sentence(report));
   return text;
 }
