@@ -7,8 +7,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/cell/target_list.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/explain.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/words.h"
 
@@ -58,7 +60,8 @@ struct ScenarioTraits {
 ScenarioTraits traits_of(const language::Plan& plan) {
   ScenarioTraits traits;
   const auto add_component_of = [&](const std::string& word) {
-    for (const std::string& name : {word.substr(0, word.find('.')), word.substr(0, word.rfind('-'))}) {
+    for (const std::string& member : targets_in(word)) {
+      const std::string name = component_named_by(member);
       if (plan.stack.find(name) != nullptr) traits.components.insert(name);
     }
   };
@@ -67,6 +70,7 @@ ScenarioTraits traits_of(const language::Plan& plan) {
     traits.faults.insert(*fault.kind);
     add_component_of(*fault.kind);
     if (fault.target) add_component_of(**fault.target);
+    add_component_of(language::text_of(fault.parameters, "to"));
   }
   for (const SubstrateLimits& substrate : substrates()) {
     if (language::why_not_on(substrate, plan, language::standard_vocabulary()).empty())

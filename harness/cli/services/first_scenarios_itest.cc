@@ -54,5 +54,19 @@ TEST_F(ServiceExamples, AreValidAndListFindsThem) {
   EXPECT_EQ(chamber({"list", "faults", "--on", "kind"}).code, 2);
 }
 
+TEST_F(ServiceExamples, ListFindsEveryTargetOfAFault) {
+  copy_in("fixtures/service/examples/keycloak");
+  add_scenario("split", R"(stack: {postgres: 3, vault: 3, keycloak: 1}
+load: [{workload: keycloak.api, rate: 5/s}]
+faults: [{at: 5s, do: partition, target: [postgres.primary, vault-0], to: dcs.all, for: 5s}]
+duration: 35s
+checks: [{outage: keycloak.api, at_most: 20s}]
+)");
+  const auto found =
+      nlohmann::json::parse(chamber({"--json", "list", "--component", "keycloak", "--fault", "partition"}).out);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].at("components"), nlohmann::json::array({"dcs", "keycloak", "postgres", "vault"}));
+}
+
 }  // namespace
 }  // namespace chamber::test
