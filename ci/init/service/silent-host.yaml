@@ -10,4 +10,5 @@ faults:
 duration: 55s
 checks:
   - {roles_changed: postgres.primary}
-  - {outage: SERVICE.api, at_most: 25s}  # the failover, and about 10 s for your client's timeouts
+  # The built-in failover (`ttl: 8s`), and about 10 s for your client's timeouts. Raise it for a slower failover.
+  - {outage: SERVICE.api, at_most: 25s}

@@ -5,7 +5,7 @@ stack: {postgres: {nodes: 3, replication: strict}, SERVICE: 1}
 load:
   - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
 faults:
-  # It must outlast your client's query timeout and its pause before a retry.
+  # It must outlast your client's query timeout and its pause before a retry. Raise `at_most` and `duration` with it.
   - {at: 5s, do: partition, target: postgres.primary, to: postgres.replica, for: 6s}
 duration: 35s
 checks:
