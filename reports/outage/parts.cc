@@ -93,6 +93,7 @@ class OutageWalk {
     };
     const std::vector<Milestone> started = logged(steps.started, ready.node);
     const std::vector<Milestone> detected = logged(steps.detected, steps.detected.on_any_node ? "" : ready.node);
+    const bool is_alone = run_.plan.stack.nodes(steps.role.substr(0, steps.role.find('.'))) == 1;
     if (!started.empty()) {
       if (!has_waited) add(OutagePhase::kDetection, started.front(), steps.started);
       add(OutagePhase::kRestart, detected.empty() ? ready : detected.back(), {});
@@ -102,7 +103,7 @@ class OutageWalk {
     } else if (!detected.empty()) {
       add(OutagePhase::kDetection, detected.front(), steps.detected);
       add(OutagePhase::kElection, ready, steps.ready);
-    } else if (!has_waited && holder_before(run_, steps.role, at_s_) == ready.node) {
+    } else if (is_alone || (!has_waited && holder_before(run_, steps.role, at_s_) == ready.node)) {
       add(OutagePhase::kRestart, ready, {});
     } else {
       add(OutagePhase::kFailover, ready, steps.detected);

@@ -109,6 +109,16 @@ TEST_F(OutagePartsTest, AnOperatorsFailoverHasItsOwnStepsAndSettings) {
   EXPECT_THAT(parts_advice(parts_), testing::Not(testing::ContainsRegex("Patroni|ttl")));
 }
 
+TEST_F(OutagePartsTest, ASingleServerWithoutAManagerHoldsNoElection) {
+  plan({"stack.postgres.nodes=1"});
+  fault("kill postgres-0", 4, 7);
+  role(4.5, "postgres.primary", "");
+  line(15, "postgres-0", kReady);
+  role(15.5, "postgres.primary", "postgres-0");
+  EXPECT_EQ(split("rows", 4, 15), "fault 3, restart 8");
+  EXPECT_THAT(parts_advice(parts_), testing::Not(testing::HasSubstr("ttl")));
+}
+
 TEST_F(OutagePartsTest, OnlyADependentServiceIsBlamedForALongTail) {
   promote(12, "postgres-1");
   fault("delay identity-0", 30, 35);
