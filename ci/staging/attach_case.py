@@ -36,6 +36,7 @@ class Staging:
     components: tuple[str, ...] = COMPONENTS
     namespaces = NAMESPACES
     level = "pod"
+    operator_rights = False
 
     def __init__(self, resources: ExitStack) -> None:
         kept = os.environ.get("STAGING_CLUSTER")
@@ -53,6 +54,7 @@ class Staging:
             "namespaces": list(self.namespaces.values()),
             "image": image.load(self.cluster, self.directory / "prefix"),
             "faults": self.level,
+            "operator_rights": self.operator_rights,
             "limits": {"rate": "400/s"},
         }
         self.admin_context = self.cluster.kubectl("config", "current-context").strip()

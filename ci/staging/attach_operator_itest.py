@@ -12,6 +12,7 @@ class OperatedStaging(Staging):
     components = ("postgres",)
     namespaces = {"postgres": "database"}
     level = "api"
+    operator_rights = True
 
 
 class Operator(AttachCase):

@@ -92,9 +92,11 @@ class Admission(unittest.TestCase):
         self.expect_refusal("is on no volume")
         self.expect(3, "not run: no fault can be injected", "chaos", "--for", "2m", "--on", "staging.yaml")
 
-    def test_released_grants_allow_all_but_the_switchover(self) -> None:
+    def test_a_switchover_needs_the_owners_opt_in_and_current_grants(self) -> None:
         command = ("run", "postgres-switchover", "--on", "staging.yaml", "--plan-only")
-        self.expect(3, "patch clusters/status.*chamber attach grants", *command)
+        self.expect(3, "patch clusters/status.*operator_rights: true", *command)
+        (self.directory / "staging.yaml").write_text(ATTACH_FILE.replace("faults: pod", "faults: pod, operator_rights: true"))
+        self.expect(3, "patch clusters/status.*0.5 or earlier", *command)
         self.write("chamber-data", metadata={"labels": {"app.kubernetes.io/managed-by": "chamber-grants"}})
         self.expect(0, "postgres.switchover", *command)
 

@@ -75,7 +75,9 @@ class Admission : public testing::Test {
         "u-1 pod until 2999-01-01 accept " + risks;
   }
   AttachedPlatform examined() {
-    return AttachedPlatform::examine({attach::test_file(), cluster_.client, std::nullopt}).value();
+    return AttachedPlatform::examine(
+               {attach::test_file("  faults: pod\n  operator_rights: true\n"), cluster_.client, std::nullopt})
+        .value();
   }
 
   // One row of the table: every fault and action of the language. Then it restores the protected platform.
