@@ -98,7 +98,8 @@ void BuiltInOperator::claim(TeamPlatform& found, const kind::ImageCatalogue& ima
   for (FoundComponent& component : found.components) {
     if (std::ranges::count(choice_.provides, component.component) == 0) continue;
     // The tag of the one image is not the version of each server in it.
-    const auto own = images.servers.find(find_definition(definitions(), component.component)->spec.engines.at(0).name);
+    const std::string& engine = find_definition(definitions(), component.component)->spec.engines.at(0).name;
+    const auto own = images.servers.find(component.is_controller ? choice_.value : engine);
     if (own == images.servers.end()) continue;
     component.traits[kImageTagTrait] = own->second.version;
     component.clues.push_back({fmt::format("{} {}", own->first, own->second.version), own->second.source});
