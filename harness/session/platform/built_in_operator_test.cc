@@ -41,13 +41,14 @@ class BuiltInCloudNativePg : public testing::Test {
     return possible ? "" : possible.error().message();
   }
 
-  static std::string refusal_by_team(const std::vector<kubernetes::Manifest>& manifests) {
+  static std::string refusal_by_team(const std::vector<kubernetes::Manifest>& manifests,
+                                     const std::string& scenario = "pooler-follows-failover") {
     kubernetes::Forecast forecast{known_components().recognisers};
     EXPECT_TRUE(forecast.add_objects(manifests, ""));
     TeamPlatform team;
     team.components = kubernetes::recognise(forecast.inventory, forecast.known);
-    const auto plan = language::make_plan({.file = "scenarios/failover/pooler-follows-failover.yaml"},
-                                          language::standard_vocabulary());
+    const auto plan =
+        language::make_plan({.file = "scenarios/failover/" + scenario + ".yaml"}, language::standard_vocabulary());
     return why_not_on(team, plan.value());
   }
 };
@@ -120,6 +121,11 @@ TEST_F(BuiltInCloudNativePg, RefusesAFieldThatTheApiServerWouldDrop) {
   EXPECT_TRUE(require_known_fields(cluster, {crd}));
   cluster.object["env"][1]["valeu"] = 1;
   EXPECT_THAT(require_known_fields(cluster, {crd}).error().message(), testing::HasSubstr("Cluster.env[] has no field"));
+}
+
+TEST_F(BuiltInCloudNativePg, ATeamsClusterIsNotExpectedToServeWithAFullDisk) {
+  EXPECT_THAT(refusal_by_team(resources({}), "postgres-primary-disk-full"), testing::HasSubstr("manager is patroni"));
+  EXPECT_EQ(refusal_by_team(resources({}), "postgres-primary-pod-deleted"), "");
 }
 
 TEST_F(BuiltInCloudNativePg, ATeamsPoolerIsTestedOnlyIfItWritesToTheTestedCluster) {
