@@ -128,6 +128,12 @@ Impact impact_of(const json& result) {
     impact.clients.push_back(clients_line(workload, std::ranges::none_of(checks, is_stuck)));
   }
   const Harm harm{.downtime = add_downtime(checks, impact), .data_loss = add_data_loss(checks, impact)};
+  // Without the fault, nothing ties the downtime to a setting.
+  for (const json& check : checks) {
+    if (check.at("check") != "faults proved" || has_passed(check)) continue;
+    impact.faults.push_back("but " + check.at("summary").get<std::string>());
+    if (!harm.data_loss) return impact;
+  }
   const json& platform = run.at("platform");
   for (const json& remark : platform.at("remarks")) {
     if (!explains(remark.value("affects", ""), impact.faults, harm)) continue;

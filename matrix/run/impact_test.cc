@@ -53,6 +53,14 @@ TEST_F(ImpactOfRun, DowntimeBringsOnlyTheWarningsOfTheComponentThatWasHit) {
   EXPECT_THAT(impact.fixes, ElementsAre("postgres has one node (db.yaml:4)"));
 }
 
+TEST_F(ImpactOfRun, DowntimeIsNotBlamedOnAFaultThatIsNotProven) {
+  add_check("outage postgres.append", "inconclusive", "1 outage, the longest 4.20s")["budget"] = {{"observed", 4.2}};
+  add_check("faults proved", "inconclusive", "0 of 2 faults are proven");
+  const Impact impact = impact_of(result_);
+  EXPECT_THAT(impact.faults, ElementsAre("kill postgres.primary", "but 0 of 2 faults are proven"));
+  EXPECT_THAT(impact.fixes, IsEmpty());
+}
+
 TEST_F(ImpactOfRun, LostWritesBringTheWarningAboutReplication) {
   add_check("linearizable vault.register", "pass", "there is an order");
   add_check("no_lost_acks postgres.append", "fail", "3 lost");

@@ -60,13 +60,17 @@ class OutageWalk {
     add(phase, until.at_s, until.evidence, run_.setting_of(step));
   }
 
+  [[nodiscard]] bool is_alone(const FailoverSteps& steps) const {
+    return run_.plan.stack.nodes(steps.role.substr(0, steps.role.find('.'))) == 1;
+  }
+
   bool add_failover() {
     for (const std::string& component : components_) {
       for (const FailoverSteps& steps : run_.failovers.at(component)) {
         const std::optional<Milestone> ready = find_takeover(run_, steps, at_s_, end_s_);
         if (!ready) continue;
         const std::string old = holder_before(run_, steps.role, ready->at_s, ready->node);
-        add_time_before_cause(*ready, old);
+        add_time_before_cause(*ready, is_alone(steps) ? ready->node : old);
         add_takeover(steps, *ready);
         if (add_routing(steps, *ready, old)) add_client(component);
         return true;
@@ -93,7 +97,6 @@ class OutageWalk {
     };
     const std::vector<Milestone> started = logged(steps.started, ready.node);
     const std::vector<Milestone> detected = logged(steps.detected, steps.detected.on_any_node ? "" : ready.node);
-    const bool is_alone = run_.plan.stack.nodes(steps.role.substr(0, steps.role.find('.'))) == 1;
     if (!started.empty()) {
       if (!has_waited) add(OutagePhase::kDetection, started.front(), steps.started);
       add(OutagePhase::kRestart, detected.empty() ? ready : detected.back(), {});
@@ -103,7 +106,7 @@ class OutageWalk {
     } else if (!detected.empty()) {
       add(OutagePhase::kDetection, detected.front(), steps.detected);
       add(OutagePhase::kElection, ready, steps.ready);
-    } else if (is_alone || (!has_waited && holder_before(run_, steps.role, at_s_) == ready.node)) {
+    } else if (is_alone(steps) || (!has_waited && holder_before(run_, steps.role, at_s_) == ready.node)) {
       add(OutagePhase::kRestart, ready, {});
     } else {
       add(OutagePhase::kFailover, ready, steps.detected);

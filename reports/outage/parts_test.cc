@@ -116,6 +116,7 @@ TEST_F(OutagePartsTest, ASingleServerWithoutAManagerHoldsNoElection) {
   line(15, "postgres-0", kReady);
   role(15.5, "postgres.primary", "postgres-0");
   EXPECT_EQ(split("rows", 4, 15), "fault 3, restart 8");
+  EXPECT_EQ(split("rows", 3, 15), "unattributed 1, fault 3, restart 8");
   EXPECT_THAT(parts_advice(parts_), testing::Not(testing::HasSubstr("ttl")));
 }
 
