@@ -49,5 +49,14 @@ class CloudNativePg(Postgres):
         require(phase == "Cluster in healthy state", phase)
         self.check_standbys(["streaming quorum"] * (len(pods) - 1))
 
+    def snapshot(self) -> dict[str, Any]:
+        """A new primary salts the operator's passwords anew, and has another checksum of its configuration."""
+        found = super().snapshot()
+        for role in found["roles"]:
+            if role["rolname"] in ("postgres", "orders"):
+                del role["rolpassword"]
+        found["settings"] = [row for row in found["settings"] if not row["name"].startswith("cnpg.")]
+        return found
+
     def manager_settings(self) -> Any:
         return self.resource()["spec"]

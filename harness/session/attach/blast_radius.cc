@@ -218,12 +218,19 @@ Result<void> BlastRadius::arm(const language::FaultEntry& fault, const std::stri
 }
 
 void BlastRadius::release(const language::FaultEntry& fault) {
+  const std::string component = component_hit_by(fault);
+  // An operator demotes a primary by restarting its container, which ends well after the switchover.
+  const bool is_demotion = !fault.target && !attached_.find(component)->manager.empty();
+  const Duration rejoins = is_demotion ? platform_.component_of(component)->healing_time() : Duration::zero();
   const std::lock_guard lock(mutex_);
-  Affected& affected = affected_.at(component_hit_by(fault));
+  Affected& affected = affected_.at(component);
   if (--affected.faults > 0) return;
+  const bool was_demoted = is_demotion && affected.is_admitted;
   affected.is_admitted = false;
   substrate_.set_target(affected.node, false);
-  seen_[affected.node] = {.changes = seen_[affected.node].changes + 1};
+  seen_[affected.node] = {.changes = seen_[affected.node].changes + 1,
+                          .rejoins_by = was_demoted ? now() + rejoins : Instant(),
+                          .may_restart = was_demoted};
 }
 
 bool BlastRadius::is_affected(const std::string& node) const {
@@ -239,8 +246,13 @@ Result<void> BlastRadius::check_node(const std::string& node) {
   lock.lock();
   Seen& seen = seen_[node];
   if (is_affected(node) || seen.changes != changes) return {};
-  if (seen.uid.empty()) seen = {changes, pod.uid, pod.restarts};
-  if (pod.is_ready) seen.last_ready = now();
+  if (seen.uid.empty()) seen = {changes, pod.uid, pod.restarts, now(), seen.rejoins_by, seen.may_restart};
+  const bool is_rejoining = now() < seen.rejoins_by;
+  if (is_rejoining && seen.may_restart && pod.restarts > seen.restarts) {
+    seen.may_restart = false;
+    ++seen.restarts;
+  }
+  if (pod.is_ready || is_rejoining) seen.last_ready = now();
   const char* problem = nullptr;
   if (now() - seen.last_ready >= kLongestUnready) problem = "is not ready";
   if (pod.restarts != seen.restarts) problem = "has restarted";

@@ -35,7 +35,8 @@ class BlastRadius final : public SafetyGuard {
   void release(const language::FaultEntry& fault) override;
   [[nodiscard]] std::string why_stopped() const override { return conditions_.why_stopped(); }
 
-  // The stop condition: the pod of a node that no fault hits is replaced, restarts, or is not ready for 10 s.
+  // The stop condition: the pod of a node that no fault hits is replaced, restarts, or is not ready for 10 s. A primary
+  // that its cluster manager has demoted gets its healing time first.
   Result<void> check_other_nodes();
   // The stop condition: recovery from a fault of the plan is no longer shown. One thread.
   Result<void> check_protections(const language::Plan& plan);
@@ -53,6 +54,8 @@ class BlastRadius final : public SafetyGuard {
     std::string uid = {};       // empty: not looked at since
     int restarts = 0;
     Instant last_ready = now();
+    Instant rejoins_by = {};  // until then it may restart once and be unready
+    bool may_restart = false;
   };
   Result<std::string> only_target(const language::FaultEntry& fault, std::vector<std::string> nodes);
   // Whether it is the first fault on the node.
