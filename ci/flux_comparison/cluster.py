@@ -60,7 +60,7 @@ class Cluster:
         self.kubectl("create", "-f", "-", text="\n".join(map(json.dumps, objects)))
 
     def all(self, plural: str) -> list[Object]:
-        return json.loads(self.kubectl("get", plural, "--all-namespaces", "--output=json"))["items"]
+        return list(json.loads(self.kubectl("get", plural, "--all-namespaces", "--output=json"))["items"])
 
     def wait(self, what: str, is_done: Callable[[], bool]) -> None:
         deadline = time.monotonic() + 600

@@ -47,7 +47,7 @@ def variables(chance: random.Random) -> Object:
 
 def kustomization(chance: random.Random, namespace: str) -> Object:
     references = [{"kind": "ConfigMap", "name": "settings"}, {"kind": "Secret", "name": "settings"}]
-    post_build = chance.choices(
+    post_build: Any = chance.choices(
         ({"substitute": some(chance, variables(chance)), "substituteFrom": chance.sample(references, 2)},
          {"substitute": variables(chance)}, {"substitute": {}}, {"substituteStrategy": "Always"}), (10, 6, 2, 1))[0]
     return {

@@ -11,10 +11,11 @@ import os
 import tempfile
 import time
 import unittest
+from collections.abc import Callable
 from contextlib import ExitStack
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 from . import image
 from .cluster import Call, Cluster
@@ -34,7 +35,7 @@ class Staging:
 
     postgres: type[Postgres] = Postgres
     components: tuple[str, ...] = COMPONENTS
-    namespaces = NAMESPACES
+    namespaces: ClassVar[dict[str, str]] = NAMESPACES
     level = "pod"
     operator_rights = False
 
@@ -103,7 +104,7 @@ class Staging:
 
 
 @cache
-def shared_staging(kind: type[Staging]) -> Staging:
+def shared_staging(kind: Callable[[ExitStack], Staging]) -> Staging:
     resources = ExitStack()
     atexit.register(resources.close)
     return kind(resources)
@@ -115,7 +116,8 @@ class AttachCase(unittest.TestCase):
     staging_type: type[Staging] = Staging
 
     def setUp(self) -> None:
-        self.staging = shared_staging(self.staging_type)
+        make: Callable[[ExitStack], Staging] = self.staging_type
+        self.staging = shared_staging(make)
         self.cluster, self.owner = self.staging.cluster, self.staging.owner
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.write_attach_file()

@@ -2,6 +2,7 @@
 
 import json
 import unittest
+from typing import ClassVar
 
 from .attach_case import ACCOUNT, AttachCase, Staging
 from .platform.cloudnative_pg import CloudNativePg
@@ -10,7 +11,7 @@ from .platform.cloudnative_pg import CloudNativePg
 class OperatedStaging(Staging):
     postgres = CloudNativePg
     components = ("postgres",)
-    namespaces = {"postgres": "database"}
+    namespaces: ClassVar[dict[str, str]] = {"postgres": "database"}
     level = "api"
     operator_rights = True
 
