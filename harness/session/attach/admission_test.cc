@@ -349,6 +349,7 @@ class SealableVault final : public Component, public Connected {
   }
   Result<void> check_node(const std::string&, Deadline) override { return check_peer(); }
   Result<void> check_recovery(Deadline) override { return recovery; }
+  Result<std::vector<std::string>> resolve(std::string_view) override { return std::vector<std::string>{"vault-2"}; }
 
   std::string sealed;
   Result<void> recovery;
@@ -444,6 +445,18 @@ TEST_F(AdmittedRun, NamesTheFaultThatHitAFailingPod) {
   ASSERT_TRUE(guard_->check_other_nodes());
   pod("vault")["status"]["containerStatuses"][0]["restartCount"] = 1;
   EXPECT_THAT(guard_->check_other_nodes().error().message(), HasSubstr("has restarted after the fault delete_pod"));
+}
+
+TEST_F(AdmittedRun, ANodeThatItsManagerDemotedMayRestartOnce) {
+  for (FoundComponent& component : attached_.survey.components) component.manager = "an operator";
+  fault_.kind.value = "vault.step-down";
+  fault_.target.reset();
+  ASSERT_TRUE(guard_->admit(fault_, {}, now()));
+  guard_->release(fault_);
+  for (const int restarts : {0, 1, 2}) {
+    pod("vault")["status"]["containerStatuses"][0]["restartCount"] = restarts;
+    EXPECT_EQ(guard_->check_other_nodes().has_value(), restarts < 2);
+  }
 }
 
 TEST_F(AdmittedRun, ANodeThatIsNotBackBlocksLaterRunsEvenAfterAStop) {
