@@ -8,6 +8,7 @@
 
 #include "harness/base/home.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/list_command.h"
 #include "harness/cli/matrix/matrix_commands.h"
 
 namespace chamber {
@@ -156,7 +157,7 @@ TEST_F(Repository, IsListedWithWhereEachComesFrom) {
   const auto list = [](bool as_json) {
     CommonOptions common;
     common.json = as_json;
-    return run([&] { return list_command(common, "scenarios", false); });
+    return run([&] { return list_command(common, {}); });
   };
   EXPECT_THAT(list(false).out, Not(HasSubstr("chamber   ")));
   write(".chamber/scenarios/failover/vault-leader-killed.yaml",
