@@ -183,7 +183,7 @@ def kubernetes_parts() -> Iterator[Part]:
     yield Part("kind-operator", "faults on CloudNativePG", WITH_OPERATOR, (tests(r"^OperatorFaults\.", 2),))
     yield Part("kind-cloudnative-pg", "the built-in CloudNativePG", WITH_OPERATOR, (Matrix("cloudnative-pg"),))
     yield Part("kind-cloudnative-pg-own", "CloudNativePG from an image, and on a team's manifests", WITH_OPERATOR,
-               (Command("python3 harness/cli/on_kind/cloudnative_pg_itest.py", files=r"on_kind/cloudnative_pg_itest\.py$"),))
+               (tests("^OwnCloudNativePg$", 1),))
     yield Part("flux-comparison", "rendering, against Flux's controllers and the published schemas",
                (*WITH_SERVERS, needs.servers("source-controller kustomize-controller"), CLUSTER), (
                    Command(f'python3 -m ci.flux_comparison {CHAMBER} --out "$RESULTS/flux-comparison"'),
