@@ -29,7 +29,9 @@ namespace fs = std::filesystem;
 
 inline std::string text_of(const fs::path& path) {
   std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+  std::ostringstream text;
+  text << file.rdbuf();  // an iterator would throw when a process in /proc ends meanwhile
+  return text.str();
 }
 
 inline nlohmann::json json_of(const fs::path& path) {
