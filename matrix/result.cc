@@ -53,7 +53,8 @@ Shape<Facts> facts_shape() {
           .required("clients", &Impact::clients, texts(), "What the clients of each workload saw.")
           .required("downtime", &Impact::downtime, texts(), "Empty: not measured.")
           .required("data_lost", &Impact::data_lost, texts(), "Empty: not checked.")
-          .required("fixes", &Impact::fixes, texts(), "Warnings that can explain the downtime or the loss.");
+          .required("fixes", &Impact::fixes, texts(), "Warnings that can explain the downtime or the loss.")
+          .optional("has_platform", &Impact::has_platform, flag(), "It ran on a platform file or under an operator.");
   using F = Facts;
   return Object<F>("facts")
       .required("bring_up_s", &F::bring_up_s, amount(), "")
@@ -74,7 +75,7 @@ Shape<Facts> facts_shape() {
       .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
       .optional("not_enforced", &F::not_enforced, texts(),
                 "Each check that ran but does not count, with the reason and its finding.")
-      .optional("impact", &F::impact, impact, "Only for a run on a platform file.")
+      .optional("impact", &F::impact, impact, "What the faults did to clients and data.")
       .optional("notes", &F::notes, texts(), "Old server versions and stretched times.");
 }
 

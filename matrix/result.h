@@ -43,13 +43,14 @@ struct BudgetSeen {
   bool kept = false;  // as its check says, which knows more than the two numbers
 };
 
-// What a run's faults did to a team's own platform, as lines for its owner.
+// What a run's faults did, as lines for the owner of the platform.
 struct Impact {
   std::vector<std::string> faults;     // "kill vault.leader"
   std::vector<std::string> clients;    // one for each workload
   std::vector<std::string> downtime;   // empty: not measured
   std::vector<std::string> data_lost;  // empty: not checked
   std::vector<std::string> fixes;      // warnings about the platform that can explain the downtime or the loss
+  bool has_platform = true;            // it ran on a platform file or under an operator
 };
 
 // What one run of a case told about itself.
@@ -69,7 +70,7 @@ struct Facts {
   std::string command;                          // repeats the run
   std::vector<std::string> known_defects = {};  // one line for each declared defect, with its outcome in this run
   std::vector<std::string> not_enforced = {};   // one line for each check that does not count, with reason and finding
-  std::optional<Impact> impact = {};            // only on a team's platform
+  std::optional<Impact> impact = {};            // results before 0.6.0 have it only for a platform file
   std::vector<std::string> notes = {};          // old server versions and stretched times
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its

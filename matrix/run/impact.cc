@@ -114,6 +114,7 @@ bool explains(const std::string& affects, const std::vector<std::string>& faults
 Impact impact_of(const json& result) {
   Impact impact;
   const json& run = result.at("run");
+  impact.has_platform = run.contains("platform") && run.at("platform").is_object();
   for (const json& fault : run.at("faults")) {
     const auto name = fault.at("name").get<std::string>();
     if (std::ranges::find(impact.faults, name) == impact.faults.end()) impact.faults.push_back(name);
@@ -134,6 +135,7 @@ Impact impact_of(const json& result) {
     impact.faults.push_back("but " + check.at("summary").get<std::string>());
     if (!harm.data_loss) return impact;
   }
+  if (!impact.has_platform) return impact;
   const json& platform = run.at("platform");
   for (const json& remark : platform.at("remarks")) {
     if (!explains(remark.value("affects", ""), impact.faults, harm)) continue;

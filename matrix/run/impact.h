@@ -1,4 +1,4 @@
-// Summarises a run on a team's platform for its owner.
+// Summarises a run for the owner of the platform.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -7,7 +7,7 @@
 
 namespace chamber::matrix {
 
-// `result` is a chamber-result/1 with run.platform. Throws nlohmann::json::exception when it has another form.
+// `result` is a chamber-result/1. Throws nlohmann::json::exception when it has another form.
 [[nodiscard]] Impact impact_of(const nlohmann::json& result);
 
 }  // namespace chamber::matrix

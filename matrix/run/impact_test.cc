@@ -34,6 +34,15 @@ class ImpactOfRun : public testing::Test {
     "verdict": {"results": []}})");
 };
 
+TEST_F(ImpactOfRun, DescribesABuiltInStackToo) {
+  EXPECT_TRUE(impact_of(result_).has_platform);
+  result_["run"].erase("platform");
+  add_check("no_lost_acks postgres.append", "fail", "3 lost");
+  const Impact impact = impact_of(result_);
+  EXPECT_FALSE(impact.has_platform);
+  EXPECT_THAT(impact.data_lost, ElementsAre("no_lost_acks postgres.append: 3 lost"));
+}
+
 TEST_F(ImpactOfRun, ClaimsNothingThatNoCheckMeasured) {
   const Impact impact = impact_of(result_);
   EXPECT_THAT(impact.faults, ElementsAre("kill postgres.primary"));

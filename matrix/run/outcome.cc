@@ -76,7 +76,7 @@ Facts facts_of(const nlohmann::json& result) {
     if (fault.at("end_s").is_null()) continue;
     facts.fault_s += std::max(0.0, fault.at("end_s").get<double>() - fault.at("start_s").get<double>());
   }
-  if (run.value("platform", nlohmann::json()).is_object()) facts.impact = impact_of(result);
+  facts.impact = impact_of(result);
   return facts;
 }
 

@@ -15,11 +15,11 @@ inline constexpr std::array<std::string_view, 5> kImpactColumns = {"Failure", "W
 
 struct ImpactRow {
   const matrix::CaseResult* test;
-  std::string scenario;
+  std::string title;  // the scenario, and the values of the other axes that vary
   std::array<std::vector<std::string>, kImpactColumns.size()> columns;  // the lines of each
 };
 
-// One row for each case that ran on a platform file; those that did not pass come first.
+// One row for each case that ran; those that did not pass come first. Empty unless some case has a platform.
 [[nodiscard]] std::vector<ImpactRow> impact_rows(const matrix::MatrixResult& result);
 
 }  // namespace chamber

@@ -130,7 +130,7 @@ std::string impact_html(const MatrixResult& result) {
   for (const std::string_view column : kImpactColumns) out += fmt::format("<th scope=\"col\">{}</th>", column);
   out += "</tr></thead><tbody>\n";
   for (const ImpactRow& row : rows) {
-    std::string lead = fmt::format("{} <b class=\"{}\">{}</b>", link_of(*row.test, row.scenario),
+    std::string lead = fmt::format("{} <b class=\"{}\">{}</b>", link_of(*row.test, row.title),
                                    style_of(row.test->status), to_string(row.test->status));
     out += "<tr>";
     for (const std::vector<std::string>& lines : row.columns) {

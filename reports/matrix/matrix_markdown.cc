@@ -69,7 +69,7 @@ std::string impact_markdown(const std::vector<ImpactRow>& rows) {
   std::string out = fmt::format("\n| {} |\n|---|---|---|---|---|\n", fmt::join(kImpactColumns, " | "));
   for (std::size_t i = 0; i < std::min(rows.size(), kMostImpactRows); ++i) {
     const ImpactRow& row = rows[i];
-    out += fmt::format("| {} {}:", sign(row.test->status), escape_markdown(row.scenario));
+    out += fmt::format("| {} {}:", sign(row.test->status), escape_markdown(row.title));
     for (const std::vector<std::string>& lines : row.columns) {
       out += fmt::format(" {} |", escape_markdown(fmt::to_string(fmt::join(lines, "; "))));
     }

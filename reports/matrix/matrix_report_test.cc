@@ -49,6 +49,22 @@ TEST(MatrixReport, StartsWithWhatFailuresDidToAPlatform) {
   EXPECT_THAT(summary, Not(HasSubstr(">|3")));
 }
 
+TEST(MatrixReport, ShowsBuiltInCasesBesideAPlatformAndTellsThemApart) {
+  MatrixResult result = test_matrix(2);
+  result.cases[1].values = result.cases[0].values;
+  result.cases[0].values.front() = "patroni";
+  result.cases[1].values.front() = "operator";
+  result.cases[0].attempts[0].facts.impact = {{"kill"}, {"9 failed"}, {"30 s"}, {"none"}, {}, false};
+  const auto read = matrix::matrix_result_from_json(matrix::to_json(result), "result.json");
+  ASSERT_TRUE(read.ok()) << read.error().message();
+  EXPECT_THAT(render_matrix_markdown(*read), Not(HasSubstr("What clients saw")));
+
+  result.cases[1].attempts[0].facts.impact = {{"kill"}, {"3 failed"}, {"9 s"}, {"none"}, {}, true};
+  const std::string summary = render_matrix_markdown(result);
+  EXPECT_THAT(summary, HasSubstr("(patroni): kill | 9 failed | 30 s |"));
+  EXPECT_THAT(summary, HasSubstr("(operator): kill | 3 failed | 9 s |"));
+}
+
 TEST(MatrixReport, GroupsByCauseFailuresFirst) {
   const MatrixResult result = test_mixed_matrix();
   const auto groups = group_by_cause(result);
