@@ -43,7 +43,7 @@ void Probes::run(const std::stop_token& stop) {
 }
 
 void Probes::probe(std::unique_ptr<Client> client, const Invocation& request) {
-  OwnConnections connections(OwnConnections::Of::kProbe);
+  OwnConnections connections(OwnConnections::Of::kProbe, options_.request_timeout);
   const OwnConnections::Use use(connections);
   ++open_;
   const Recorder::Ticket ticket = recorder_->begin({.workload = recorder_->name(workload_.name()),

@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <optional>
 #include <thread>
 
 #include "harness/load/session.h"
@@ -13,6 +14,9 @@ namespace chamber::load {
 struct ProbeOptions {
   Duration every = {};  // a quarter of it after a refusal, to find the end of the outage; zero: no probes
   Duration timeout = std::chrono::seconds(5);
+  // Of each HTTP request, once connected. It must not exceed the load's timeout: a Vault standby takes over only when
+  // its forwarded requests have ended, so a probe that waits longer would lengthen the outage.
+  std::optional<Duration> request_timeout = {};
   std::size_t most_open = 12;  // connections, and so slots of the server, while probes hang
 };
 

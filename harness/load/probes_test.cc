@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <future>
 #include <sstream>
 
 #include "harness/base/test_deadline.h"
@@ -74,6 +75,29 @@ TEST_F(NewConnections, EachProbeConnectsAndIsKeptApartFromTheLoadInEveryFormat) 
     ASSERT_EQ(with_probe_reads(one).operations.size(), 2U);
     EXPECT_EQ(one.name(one.operations.back().label), "front");
   }
+}
+
+TEST_F(NewConnections, AProbeAbandonsItsRequestAsSoonAsTheLoadWould) {
+  std::promise<void> resume;
+  const std::shared_future<void> resumed = resume.get_future();
+  const auto hang = [&](const http::Request& request) {
+    resumed.wait();
+    return welcome(request);
+  };
+  const auto server = http::Server::start(hang).value();
+  http::Client client({.port = server->port()});
+  ScriptedWorkload workload([&](const Invocation&, Deadline deadline) {
+    return Reply{.outcome = client.call({}, deadline) ? Outcome::kOk : Outcome::kFail};
+  });
+  workload.warm_up = Invocation{};
+  const Duration brief = std::chrono::milliseconds(20);
+  const ProbeOptions options{.every = brief, .timeout = std::chrono::hours(1), .request_timeout = brief};
+  Probes probes(workload, options, recorder_.get(), numbers_);
+  probes.start();
+  EXPECT_TRUE(eventually({"a probe to give up", soon()}, [&] {
+    return probes.last_failure() != Instant{} ? Result<void>() : fail(ErrorKind::kUnavailable, "it still waits");
+  }));
+  resume.set_value();
 }
 
 TEST_F(NewConnections, WhatAProbeReadIsKeptInEveryFormat) {

@@ -11,6 +11,8 @@
 #include <optional>
 #include <utility>
 
+#include "harness/base/clock.h"
+
 namespace chamber {
 
 // One thread at a time.
@@ -33,7 +35,8 @@ class OwnConnections {
     OwnConnections* before_;
   };
 
-  explicit OwnConnections(Of whom) : whom_(whom) {}
+  explicit OwnConnections(Of whom, std::optional<Duration> request_timeout = {})
+      : whom_(whom), request_timeout_(request_timeout) {}
 
   // Null for a thread that uses the shared connections.
   [[nodiscard]] static OwnConnections* of_this_thread();
@@ -41,6 +44,10 @@ class OwnConnections {
   [[nodiscard]] static std::uint64_t new_pool_id();
 
   [[nodiscard]] bool is_load_over() const { return whom_ == Of::kFinalReader; }
+  // For a request that is sent now, on a connection that is open.
+  [[nodiscard]] Deadline request_deadline(Deadline overall) const {
+    return request_timeout_ ? overall.within(*request_timeout_) : overall;
+  }
   void close() { kept_.clear(); }
 
   // A pool must use the same type in both.
@@ -57,6 +64,7 @@ class OwnConnections {
 
  private:
   Of whom_;
+  std::optional<Duration> request_timeout_;
   std::map<std::uint64_t, std::shared_ptr<void>> kept_;
 };
 

@@ -124,6 +124,7 @@ load::LoadOptions options_of(const language::LoadEntry& entry, const language::P
   // A login takes several round trips more than a request.
   options.probes.timeout =
       *entry.timeout + std::clamp<Duration>(*entry.timeout, std::chrono::seconds(1), std::chrono::seconds(2));
+  options.probes.request_timeout = *entry.timeout;
   options.workers_most = static_cast<std::uint32_t>(**entry.clients);
   return options;
 }

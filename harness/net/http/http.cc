@@ -140,6 +140,7 @@ void Client::State::give_back(Connection connection) {
 
 std::optional<Exchange> Client::State::exchange(Connection connection, const Request& request, const std::string& wire,
                                                 Deadline deadline) {
+  if (const OwnConnections* const own = OwnConnections::of_this_thread()) deadline = own->request_deadline(deadline);
   const Stream::Written written = connection.stream.write(wire, deadline);
   if (!written.any) {
     if (written.result.ok() || written.result.error().kind() == ErrorKind::kUnavailable) return std::nullopt;
