@@ -57,7 +57,7 @@ TEST(LoadEnd, IsAnnouncedOnlyToTheLoadThatRuns) {
 
 TEST_F(NewConnections, FinalReadsShareOneConnectionThatTheLoadNeverUsed) {
   session_.perform(*client_, {}, soon());
-  for (int i = 0; i < 5; ++i) ASSERT_TRUE(session_.look_at_last(*client_, {}, "a read", {}, soon()));
+  for (int i = 0; i < 5; ++i) ASSERT_EQ(session_.perform(*client_, {}, soon(), {}, true).reply.outcome, Outcome::kOk);
   EXPECT_EQ(http_.connections_opened(), 2U);
 }
 

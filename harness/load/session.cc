@@ -58,17 +58,6 @@ void Session::give_up(Invocation invocation, Instant intended) {
   recorder_->end(ticket, {.outcome = Outcome::kFail, .error = number_of(std::string(kNotBegun))});
 }
 
-Result<void> Session::look_at_last(Client& client, const Invocation& invocation, std::string what,
-                                   const std::stop_token& stop, Deadline deadline) {
-  return eventually({std::move(what), deadline, stop}, [&] { return look(client, invocation, deadline); });
-}
-
-Result<void> Session::look(Client& client, const Invocation& invocation, Deadline deadline) {
-  const Reply reply = perform(client, invocation, deadline, {}, true).reply;
-  if (reply.outcome == Outcome::kOk) return {};
-  return fail(ErrorKind::kUnavailable, "{}: {}", reply.node, reply.error);
-}
-
 void Session::note(std::string_view text) {
   if (recorder_) recorder_->event(EventKind::kNote, workload_name_, text);
 }

@@ -44,16 +44,11 @@ class Session {
                     bool final = false);
   // Records an operation that no client was free for until now, when it is given up (harness/history/begun.h).
   void give_up(Invocation invocation, Instant intended);
-  // The look at what is left that Workload::finish() takes: performed again until it is ok. kTimeout names `what` and
-  // the last answer.
-  Result<void> look_at_last(Client& client, const Invocation& invocation, std::string what, const std::stop_token& stop,
-                            Deadline deadline);
   // Records a note under the name of the workload.
   void note(std::string_view text);
   [[nodiscard]] std::uint32_t process() const { return process_; }
 
  private:
-  Result<void> look(Client& client, const Invocation& invocation, Deadline deadline);
   std::uint16_t number_of(const std::string& name);
 
   Recorder* recorder_;

@@ -68,7 +68,7 @@ class Workload {
   [[nodiscard]] virtual Duration warm_up_covers() const { return std::chrono::milliseconds(100); }
   // Once, after the load and after every fault was undone: final reads that belong to the history, through
   // session.perform(…, true), which uses new connections. Fails when what was left can't be read, which leaves the
-  // checks without an end.
+  // checks without an end. The time until `deadline` is how long they may make no progress (final_reads.h).
   virtual Result<void> finish(Session& session, std::stop_token stop, Deadline deadline);
 };
 

@@ -36,6 +36,7 @@ namespace chamber {
 namespace {
 
 constexpr Duration kPrepare = std::chrono::seconds(30);
+// How long the final reads may make no progress.
 constexpr Duration kFinish = std::chrono::seconds(60);
 // For a load whose servers are all down: enough to record that they do not answer.
 constexpr Duration kFinishWithoutServer = std::chrono::seconds(2);

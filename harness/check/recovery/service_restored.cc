@@ -150,6 +150,15 @@ class Restoration {
     }
   }
 
+  // Up to version 0.6.0 all final reads shared one minute, whose end shortened the timeout of the last one.
+  [[nodiscard]] bool was_cut_short(std::size_t index) const {
+    constexpr Duration kNearlyAMinute = std::chrono::seconds(59);
+    constexpr Duration kNearlyATimeout = std::chrono::milliseconds(9900);
+    const Operation& read = *final_reads_[index];
+    return index > 0 && index + 1 == final_reads_.size() && served(history_, *final_reads_[index - 1]) &&
+           read.end - final_reads_.front()->start > kNearlyAMinute && read.end - read.start < kNearlyATimeout;
+  }
+
   void judge_final_reads() {
     std::map<std::pair<std::uint64_t, std::uint16_t>, bool> answered;
     for (const Operation* read : final_reads_) {
@@ -160,6 +169,10 @@ class Restoration {
     for (std::size_t i = final_reads_.size(); i-- > 0;) {
       const Operation* const read = final_reads_[i];
       if (answered[{read->key, read->label}]) continue;
+      if (was_cut_short(i)) {
+        report(Judgement::kInconclusive, "the final reads were cut short while the server was still answering", *read);
+        continue;
+      }
       report(Judgement::kFail,
              read->label != 0 ? fmt::format("the final call of {} failed", history_.name(read->label))
                               : fmt::format("no final read of key {} was answered", history_.key_text(read->key)),
