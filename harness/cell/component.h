@@ -39,6 +39,18 @@ struct Listeners {
   bool reads_once = false;  // the server loads a certificate only when it starts
 };
 
+// What the nodes said when they were asked for a role.
+struct RolePoll {
+  std::vector<std::string> holders = {};
+  std::vector<std::string> silent = {};  // did not answer in time, so they may have the role
+
+  // A node that refuses the connection has no role.
+  void add(const std::string& node, const Result<bool>& has_role) {
+    if (has_role.value_or(false)) holders.push_back(node);
+    if (!has_role && has_role.error().kind() == ErrorKind::kTimeout) silent.push_back(node);
+  }
+};
+
 class Component {
  public:
   virtual ~Component() = default;
@@ -61,6 +73,9 @@ class Component {
   [[nodiscard]] virtual Result<std::vector<std::string>> resolve(std::string_view role) {
     return fail(ErrorKind::kInput, "{} has no role '{}'", name(), role);
   }
+
+  // The same with the nodes that did not answer, for the roles that a run watches.
+  [[nodiscard]] virtual Result<RolePoll> poll(std::string_view role) { return RolePoll{CHAMBER_TRY(resolve(role))}; }
 
   // What an operator does after a node was started again: a Vault node is sealed until it is given its shares. Returns
   // when the node does its work again.

@@ -52,13 +52,19 @@ std::string vacancy_text(const History& history, const Window& vacancy) {
                      history.when(vacancy.from));
 }
 
-// The first long vacancy after a successor took the role and before the next fault.
-std::optional<Window> relapse_after(const History& history, const Event& change, Duration election) {
+std::string unknown_text(const History& history, const Window& period) {
+  return fmt::format("the polls of {} got no answer for {} from {}", period.what, human(period.to - period.from),
+                     history.when(period.from));
+}
+
+// The first long one of the `gaps` after a successor took the role and before the next fault.
+std::optional<Window> gap_after(const History& history, const Event& change, const std::vector<Window>& gaps,
+                                Duration election) {
   const std::vector<Window> faults = disturbing_faults(history);
   const auto next = std::ranges::upper_bound(faults, change.at, {}, &Window::from);
   const Instant until = next == faults.end() ? kNever : next->from;
-  for (const Window& vacancy : vacancies_of(history, change.subject, change.at)) {
-    if (std::min(vacancy.to, until) - vacancy.from > election) return vacancy;
+  for (const Window& gap : gaps) {
+    if (std::min(gap.to, until) - std::max(gap.from, change.at) > election) return gap;
   }
   return std::nullopt;
 }
@@ -139,7 +145,43 @@ std::vector<Window> holder_away(const History& history, std::string_view node, c
   return periods;
 }
 
+// A successor that did not answer may have been in time, or may have given up the role again.
+void doubt_unseen_failovers(const History& history, const std::vector<Failover>& failovers,
+                            const RolesChangedOptions& options, CheckResult& result) {
+  for (const Failover& one : failovers) {
+    const std::vector<Window> unknown = unknown_role_periods(history, options.role, one.before);
+    const Instant due = std::min(failover_deadline(history, *one.fault, options), history.complete_until);
+    std::optional<Window> doubt;
+    if (one.change != nullptr && one.change->at <= due) {
+      if (result.judgement == Judgement::kPass) doubt = gap_after(history, *one.change, unknown, options.election);
+    } else if (result.judgement == Judgement::kFail) {
+      // A node that denied the role after the deadline was not in time.
+      const Instant seen = one.change == nullptr ? history.complete_until : one.change->at;
+      for (const Window& period : unknown) {
+        if (period.from <= due && period.to >= seen) doubt = period;
+      }
+    }
+    if (!doubt) continue;
+    result.judgement = Judgement::kInconclusive;
+    result.summary += ", but " + unknown_text(history, *doubt);
+  }
+}
+
 }  // namespace
+
+std::vector<Window> unknown_role_periods(const History& history, const std::string& role, std::string_view except) {
+  const std::string subject = std::string(kUnansweredPoll) + role;
+  std::vector<Window> periods;
+  bool is_open = false;
+  for (const Event& event : history.events) {
+    if (event.kind != EventKind::kNote || event.subject != subject) continue;
+    const bool is_unknown = event.detail != kPollAnswered && event.detail != except;
+    if (is_unknown && !is_open) periods.push_back({event.at, std::max(event.at, history.complete_until), role});
+    if (!is_unknown && is_open) periods.back().to = event.at;
+    is_open = is_unknown;
+  }
+  return periods;
+}
 
 CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options) {
   const std::string& role = options.role;
@@ -163,7 +205,8 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
       result.evidence.push_back(fmt::format("{}: no node was seen as {}", which, role));
     } else if (change == nullptr) {
       result.evidence.push_back(fmt::format("{}: {}", which, no_successor_text(history, role, before, fault.from)));
-    } else if (const auto vacancy = relapse_after(history, *change, options.election)) {
+    } else if (const auto vacancy =
+                   gap_after(history, *change, vacancies_of(history, role, change->at), options.election)) {
       relapse = fmt::format("{} took over, but then {}", change->detail, vacancy_text(history, *vacancy));
       result.evidence.push_back(fmt::format("{}: {}", which, relapse));
     } else {
@@ -195,6 +238,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   };
   can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
   if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
+  doubt_unseen_failovers(history, failovers, options, result);
   if (options.within && took.size() >= options.times) {
     const Duration slowest = longest_of(took);
     result.budget = Budget{result.check, seconds(*options.within), seconds(slowest), "s", options.source, true};
@@ -220,10 +264,17 @@ CheckResult check_roles_kept(const History& history, const RolesKeptOptions& opt
   result.judgement = Judgement::kPass;
   result.summary = no_successor_text(history, role, before, faults.front().from);
   const std::vector<Window> away = holder_away(history, before, options);
+  const auto is_long = [&](const Window& gap) {
+    const bool is_over = gap.to < history.complete_until;
+    return gap.to - (is_over ? limit_counts_from(away, gap.from, kMissedPolls) : gap.from) > kMissedPolls;
+  };
+  for (const Window& period : unknown_role_periods(history, role)) {
+    if (period.to <= faults.front().from || !is_long(period)) continue;
+    result.judgement = Judgement::kInconclusive;
+    result.summary = unknown_text(history, period);
+  }
   for (const Window& vacancy : vacancies_of(history, role, faults.front().from)) {
-    const bool is_over = vacancy.to < history.complete_until;
-    if (vacancy.to - (is_over ? limit_counts_from(away, vacancy.from, kMissedPolls) : vacancy.from) <= kMissedPolls)
-      continue;
+    if (!is_long(vacancy)) continue;
     result.judgement = Judgement::kFail;
     result.summary = fmt::format("{} did not stay with {}", role, before);
     result.evidence.push_back(vacancy_text(history, vacancy));

@@ -6,12 +6,22 @@
 #include <vector>
 
 #include "harness/check/verdict.h"
+#include "harness/check/windows.h"
 #include "harness/history/history.h"
 
 namespace chamber {
 
 // For a role without a failover budget.
 inline constexpr Duration kUsualElection = std::chrono::seconds(10);
+
+// The subject of a note, followed by a role that no node claimed. The detail is the nodes that did not answer, and
+// kPollAnswered when that is over.
+inline constexpr std::string_view kUnansweredPoll = "unanswered poll of ";
+inline constexpr std::string_view kPollAnswered = "answered again";
+
+// The periods in which it is unknown who had the role, because a node other than `except` did not answer.
+[[nodiscard]] std::vector<Window> unknown_role_periods(const History& history, const std::string& role,
+                                                       std::string_view except = {});
 
 struct RolesChangedOptions {
   std::string role;                     // "vault.leader"
@@ -24,7 +34,7 @@ struct RolesChangedOptions {
 
 // A failover is another node taking the role after a fault started, and before the deadlines in the options. If nobody
 // had the role when the fault started, the first holder after that is the one to replace. inconclusive: a fault was not
-// proven, all faults hit other nodes, or nobody was seen with the role.
+// proven, all faults hit other nodes, nobody was seen with the role, or a possible successor did not answer.
 [[nodiscard]] CheckResult check_roles_changed(const History& history, const RolesChangedOptions& options);
 
 struct RolesKeptOptions {
@@ -34,7 +44,7 @@ struct RolesKeptOptions {
 };
 
 // The role stays with the node that had it before the first fault. fail: another node had it, or no node had it for
-// more than 3 s that a fault on the holder does not explain. A shorter gap can be a slow answer to the poll.
+// more than 3 s that a fault on the holder does not explain. inconclusive: the role was unknown for that long.
 [[nodiscard]] CheckResult check_roles_kept(const History& history, const RolesKeptOptions& options);
 
 }  // namespace chamber

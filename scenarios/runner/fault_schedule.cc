@@ -151,9 +151,11 @@ Random fault_random(const language::Plan& plan, std::size_t index) {
   return Random(plan.seed.value).fork(fmt::format("fault {}", index));
 }
 
-FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin, Duration healing_time)
+FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, RoleWatch& roles, Instant begin,
+                             Duration healing_time)
     : request_(request),
       recorder_(recorder),
+      roles_(roles),
       begin_(begin),
       recovery_(std::max(kRecovery, healing_time)),
       hurt_(hurt_nodes(request)) {
@@ -367,7 +369,10 @@ Result<void> FaultSchedule::inject(const language::FaultEntry& entry, Chosen& ch
   }
   if (breaks_harness(request_.plan, "faults_do_nothing")) made = std::make_unique<Harmless>(std::move(*made));
   outcome.resolved = fmt::format("{}", fmt::join(chosen.nodes, ", "));
-  return hurt(entry, **made, chosen.nodes, outcome);
+  roles_.fault_begins(entry, chosen.nodes);
+  Result<void> ended = hurt(entry, **made, chosen.nodes, outcome);
+  roles_.fault_ends(entry);
+  return ended;
 }
 
 Result<void> FaultSchedule::hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,

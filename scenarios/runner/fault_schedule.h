@@ -16,6 +16,7 @@
 #include "chaos/hurt_nodes.h"
 #include "harness/base/random.h"
 #include "harness/history/recorder.h"
+#include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/runner.h"
 
 namespace chamber {
@@ -26,7 +27,7 @@ namespace chamber {
 class FaultSchedule {
  public:
   // Times count from `begin`. Stopping ends every fault at once; undoing is never skipped.
-  FaultSchedule(const RunRequest& request, Recorder& recorder, Instant begin, Duration healing_time);
+  FaultSchedule(const RunRequest& request, Recorder& recorder, RoleWatch& roles, Instant begin, Duration healing_time);
   // Waits for the last to be undone and its nodes to do their work again. kHarness names what could not be undone.
   Result<std::vector<FaultOutcome>> finish();
   // The nodes that did not recover from a fault. After finish().
@@ -77,6 +78,7 @@ class FaultSchedule {
 
   const RunRequest& request_;
   Recorder& recorder_;
+  RoleWatch& roles_;
   Instant begin_;
   Duration recovery_;  // for a restarted node
   HurtNodes hurt_;

@@ -1,29 +1,88 @@
 #include "scenarios/runner/role_watch.h"
 
-#include <optional>
+#include <algorithm>
 
 #include "harness/base/eventually.h"
+#include "harness/check/roles.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
+namespace {
 
-RoleWatch::RoleWatch(Platform& platform, Recorder& recorder, const std::vector<WatchedRole>& roles) {
-  for (const WatchedRole& role : roles) {
-    threads_.emplace_back(
-        [&platform, &recorder, role](const std::stop_token& stop) { watch(platform, recorder, role, stop); });
+// Whether the scenario checks the role, or has a fault for the component that the role leads.
+bool is_role_at_stake(const language::TargetSpec& role, const language::Plan& plan) {
+  const auto hits = [&](const auto& fault) { return fault.name().find(role.component) != std::string::npos; };
+  return (!role.name.ends_with(".sync") && std::ranges::any_of(plan.faults, hits)) ||
+         std::ranges::any_of(plan.checks, [&](const auto& check) { return *check.subject == role.name; });
+}
+
+}  // namespace
+
+std::vector<Event> RoleTracker::see(RolePoll poll, const std::set<std::string>& faulted) {
+  std::erase_if(poll.silent, [&](const std::string& node) { return !poll.holders.empty() || faulted.contains(node); });
+  const auto list = [](const std::vector<std::string>& nodes) { return fmt::format("{}", fmt::join(nodes, ", ")); };
+  const bool may_be_kept =
+      holders_ ? std::ranges::find_first_of(*holders_, poll.silent) != holders_->end() : !poll.silent.empty();
+  std::vector<Event> events;
+  if (!may_be_kept && holders_ != poll.holders) {
+    events.push_back({now(), EventKind::kRoleChange, role_, list(poll.holders)});
+    holders_ = poll.holders;
+  }
+  if (silent_ != poll.silent) {
+    events.push_back({now(), EventKind::kNote, std::string(kUnansweredPoll) + role_,
+                      poll.silent.empty() ? std::string(kPollAnswered) : list(poll.silent)});
+    silent_ = poll.silent;
+  }
+  return events;
+}
+
+RoleWatch::RoleWatch(Platform& platform, Recorder& recorder, const language::Plan& plan) : recorder_(recorder) {
+  for (const language::TargetSpec& role : language::standard_vocabulary().targets) {
+    Component* const component = platform.component_of(role.component);
+    if (!role.is_role || component == nullptr) continue;
+    threads_.emplace_back([this, component, name = role.name, is_at_stake = is_role_at_stake(role, plan)](
+                              const std::stop_token& stop) { watch(*component, name, is_at_stake, stop); });
   }
 }
 
-void RoleWatch::watch(Platform& platform, Recorder& recorder, const WatchedRole& role, const std::stop_token& stop) {
-  std::optional<std::string> last;
+void RoleWatch::fault_begins(const language::FaultEntry& fault, const std::vector<std::string>& nodes) {
+  const bool is_on_links = fault.parameters.find("direction") != nullptr;  // its nodes keep running
+  const std::lock_guard lock(mutex_);
+  faults_[&fault] = is_on_links ? std::vector<std::string>() : nodes;
+}
+
+void RoleWatch::fault_ends(const language::FaultEntry& fault) {
+  const std::lock_guard lock(mutex_);
+  faults_.erase(&fault);
+  calm_from_ = now() + kRecoveryMargin;
+}
+
+bool RoleWatch::is_calm() const {
+  const std::lock_guard lock(mutex_);
+  return faults_.empty() && now() > calm_from_;
+}
+
+std::set<std::string> RoleWatch::faulted_nodes() const {
+  const std::lock_guard lock(mutex_);
+  std::set<std::string> all;
+  for (const auto& [fault, nodes] : faults_) all.insert(nodes.begin(), nodes.end());
+  return all;
+}
+
+void RoleWatch::watch(Component& component, const std::string& role, bool is_at_stake, const std::stop_token& stop) {
+  constexpr Duration kOften = std::chrono::milliseconds(250);
+  constexpr Duration kSeldom = std::chrono::seconds(1);
+  RoleTracker tracker(role);
+  Instant due;
   do {
-    const auto holders = platform.resolve(role.name);
-    // A node that does not answer holds no role. Any other error says nothing about the nodes.
-    if (!holders && holders.error().kind() != ErrorKind::kUnavailable) continue;
-    const std::string text = holders ? fmt::format("{}", fmt::join(*holders, ", ")) : "";
-    if (last == text) continue;
-    recorder.event(EventKind::kRoleChange, role.name, text);
-    last = text;
-  } while (sleep_until(now() + role.every, stop));
+    const bool is_quiet = is_calm();
+    if (now() < due && (!is_at_stake || (is_quiet && tracker.has_one_holder()))) continue;
+    Result<RolePoll> poll = component.poll(role);
+    due = now() + (is_quiet && !is_at_stake ? 2 * kSeldom : kSeldom);
+    if (!poll) continue;  // an error of chamber's says nothing about the nodes
+    for (const Event& event : tracker.see(*std::move(poll), faulted_nodes()))
+      recorder_.event(event.kind, event.subject, event.detail);
+  } while (sleep_until(now() + kOften, stop));
 }
 
 }  // namespace chamber

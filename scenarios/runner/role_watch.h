@@ -1,30 +1,55 @@
-// Looks who has a role, again and again, and records each change.
+// Polls the roles that one node has at a time, and records each change.
 #pragma once
 
-#include <chrono>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "fixtures/platform/platform.h"
 #include "harness/history/recorder.h"
+#include "scenarios/language/plan.h"
 
 namespace chamber {
 
-struct WatchedRole {
-  std::string name;
-  Duration every{};  // between two looks
+// Turns the polls of one role into events. A holder that does not answer keeps the role, and the time is noted as
+// unknown (harness/check/roles.h). The nodes in `faulted` are silent for a reason, so they have no role.
+class RoleTracker {
+ public:
+  explicit RoleTracker(std::string role) : role_(std::move(role)) {}
+  [[nodiscard]] std::vector<Event> see(RolePoll poll, const std::set<std::string>& faulted);
+  [[nodiscard]] bool has_one_holder() const { return holders_ && holders_->size() == 1; }
+
+ private:
+  std::string role_;
+  std::optional<std::vector<std::string>> holders_;
+  std::vector<std::string> silent_;
 };
 
+// Each poll of Patroni costs it a TLS handshake and a query. A role is therefore polled often only while it may move:
+// around a fault, and while it is vacant.
 class RoleWatch {
  public:
   // One thread for each role, until this is destroyed.
-  RoleWatch(Platform& platform, Recorder& recorder, const std::vector<WatchedRole>& roles);
+  RoleWatch(Platform& platform, Recorder& recorder, const language::Plan& plan);
+
+  // From before a fault is applied until its nodes have recovered. Any thread.
+  void fault_begins(const language::FaultEntry& fault, const std::vector<std::string>& nodes);
+  void fault_ends(const language::FaultEntry& fault);
 
  private:
-  static void watch(Platform& platform, Recorder& recorder, const WatchedRole& role, const std::stop_token& stop);
+  void watch(Component& component, const std::string& role, bool is_at_stake, const std::stop_token& stop);
+  [[nodiscard]] bool is_calm() const;
+  [[nodiscard]] std::set<std::string> faulted_nodes() const;
 
-  std::vector<std::jthread> threads_;
+  Recorder& recorder_;
+  mutable std::mutex mutex_;
+  std::map<const language::FaultEntry*, std::vector<std::string>> faults_;
+  Instant calm_from_;
+  std::vector<std::jthread> threads_;  // after what they use
 };
 
 }  // namespace chamber

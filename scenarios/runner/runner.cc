@@ -85,27 +85,6 @@ Result<void> side_by_side(std::vector<Part>& parts, const std::function<Result<v
   return {};
 }
 
-// Whether the scenario hurts the component that has the role, or judges the role.
-bool is_at_stake(const std::string& role, const language::Plan& plan) {
-  const std::string component = role.substr(0, role.find('.'));
-  return std::ranges::any_of(plan.faults,
-                             [&](const auto& fault) { return fault.name().find(component) != std::string::npos; }) ||
-         std::ranges::any_of(plan.checks, [&](const auto& check) { return *check.subject == role; });
-}
-
-// The roles of this cell that one node has at a time. A look asks each node, and each of Patroni's answers is a
-// connection of its own: where nothing is expected to change, seldom is enough.
-std::vector<WatchedRole> watched_roles(Platform& platform, const language::Plan& plan) {
-  constexpr Duration kOften = std::chrono::milliseconds(250);
-  constexpr Duration kSeldom = std::chrono::seconds(1);
-  std::vector<WatchedRole> roles;
-  for (const language::TargetSpec& target : language::standard_vocabulary().targets) {
-    if (!target.is_role || !platform.resolve(target.name)) continue;
-    roles.push_back({target.name, is_at_stake(target.name, plan) ? kOften : kSeldom});
-  }
-  return roles;
-}
-
 Result<bool> commits_asynchronously(Platform& platform) {
   for (const auto& component : platform.components()) {
     if (CHAMBER_TRY(component->commits_asynchronously(Deadline::in(kPrepare)))) return true;
@@ -172,7 +151,7 @@ class Run {
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
     SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); });
-    RoleWatch roles(request_.platform, *recorder_, watched_roles(request_.platform, plan_));
+    RoleWatch roles(request_.platform, *recorder_, plan_);
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
     AlertWatch alerts(request_.platform, *recorder_);
     const auto observers = CHAMBER_TRY(start_observers());
@@ -190,7 +169,7 @@ class Run {
     // Elsewhere the servers are no processes that this one sees.
     load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
     const Instant begin = now();
-    FaultSchedule faults(request_, *recorder_, begin, healing_time_);
+    FaultSchedule faults(request_, *recorder_, roles, begin, healing_time_);
     schedule = &faults;
     Acts acts(request_.platform, broken_, begin + *plan_.duration / 3);
     const std::jthread jump = jump_clock_amid(begin + *plan_.duration / 3);

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 
 namespace chamber {
@@ -104,7 +105,8 @@ void NoServer::add_stopped_servers(const History& history) {
 }
 
 void NoServer::add_missing_leaders(const History& history) {
-  for (const auto& [role, periods] : leaderless_periods(history)) {
+  for (const auto& [role, vacancies] : leaderless_periods(history)) {
+    const std::vector<Window> periods = cut_out(vacancies, unknown_role_periods(history, role));
     times_[role] = periods;
     for (const std::string& workload : workloads_that_need(history, role.substr(0, role.find('.')))) {
       const std::vector<Instant> successes = success_times(history, workload);
