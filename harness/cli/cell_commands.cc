@@ -56,8 +56,9 @@ void say_up(const UpOptions& options, const std::string& id, const json& bring_u
 
 Result<Stack> stack_to_bring_up(const UpOptions& options) {
   Stack stack = CHAMBER_TRY(stack_named(options.stack, options.overrides));
-  if (options.on != kLocal) return stack;
-  std::vector<std::string> overrides = CHAMBER_TRY(installed_version_overrides(stack, options.common.servers));
+  if (options.on != kLocal && options.on != kKind) return stack;
+  std::vector<std::string> overrides =
+      CHAMBER_TRY(installed_version_overrides(stack, options.common.servers, options.on == kKind));
   if (overrides.empty()) return stack;
   overrides.insert(overrides.begin(), options.overrides.begin(), options.overrides.end());
   return stack_named(options.stack, overrides);

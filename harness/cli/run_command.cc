@@ -38,8 +38,9 @@ Result<std::vector<std::string>> timing_overrides(const RunOptions& options, con
     const json answer = CHAMBER_TRY(connection.command({{"do", "stack"}}));
     return cell_timing_overrides(plan.stack, CHAMBER_TRY(stack_from_json(answer.at("stack"))));
   }
-  if (options.on != kLocal) return std::vector<std::string>();
-  return installed_version_overrides(CHAMBER_TRY(language::cell_stack(plan)), options.common.servers);
+  if (options.on != kLocal && options.on != kKind) return std::vector<std::string>();
+  return installed_version_overrides(CHAMBER_TRY(language::cell_stack(plan)), options.common.servers,
+                                     options.on == kKind);
 }
 
 Result<language::Plan> plan_of(const RunOptions& options) {

@@ -25,7 +25,8 @@ language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan) 
   return plan;
 }
 
-Result<std::vector<std::string>> installed_version_overrides(const Stack& stack, const GivenServers& given) {
+Result<std::vector<std::string>> installed_version_overrides(const Stack& stack, const GivenServers& given,
+                                                             bool only_given) {
   const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
   servers::Surroundings surroundings = servers::Surroundings::of_process();
   surroundings.given = given;
@@ -34,6 +35,7 @@ Result<std::vector<std::string>> installed_version_overrides(const Stack& stack,
     for (const std::string& server : language::standard_vocabulary().component(component)->version_settings) {
       const auto has_it = [&](const ServerNeed& need) { return std::ranges::count(need.names, server) > 0; };
       if (stack.versions.contains(server) || std::ranges::none_of(instance.servers, has_it)) continue;
+      if (only_given && !servers::is_given(CHAMBER_TRY(catalogue.find(server)), surroundings)) continue;
       const auto found = servers::locate(catalogue, server, surroundings);  // require_servers() reports a missing one
       if (found && found->version != CHAMBER_TRY(catalogue.find(server)).pinned)
         overrides.push_back(fmt::format("stack.{}.{}={}", component, server, found->version));

@@ -16,8 +16,9 @@ struct TeamPlatform;  // harness/session/platform/team_platform.h
 [[nodiscard]] language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan);
 
 // For each version setting that `stack` leaves open, and for which a local cell would not use the pinned version.
+// `only_given` is for kind, whose node image may have the other servers.
 [[nodiscard]] Result<std::vector<std::string>> installed_version_overrides(const Stack& stack,
-                                                                           const GivenServers& given);
+                                                                           const GivenServers& given, bool only_given);
 
 // For each failover timeout that `asked` leaves at its default, and that the cell has set.
 [[nodiscard]] std::vector<std::string> cell_timing_overrides(const language::ResolvedStack& asked, const Stack& cell);

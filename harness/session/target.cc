@@ -151,7 +151,9 @@ Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, 
   if (const auto built_in = BuiltInOperator::of(stack); built_in && !substrate_->has(Capability::kPods))
     return fail(ErrorKind::kInput, "{} needs Kubernetes; use --on kind", built_in->platform().file.string());
   CHAMBER_CHECK(require_machine(stack, given));
-  return driver_->start(request, to_supply(stack), platform_, on_event);
+  StartCell with_servers = request;
+  with_servers.given_servers = given;
+  return driver_->start(with_servers, to_supply(stack), platform_, on_event);
 }
 
 }  // namespace chamber

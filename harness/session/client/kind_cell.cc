@@ -289,7 +289,8 @@ class KindCell final : public OwnedCell {
 Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, const Stack& stack,
                                                    const std::optional<kubernetes::PlatformFile>& platform,
                                                    const CellEvent& on_event) {
-  const servers::Surroundings surroundings = servers::Surroundings::of_process();
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.given = request.given_servers;
   const auto own_images = CHAMBER_TRY(images_of_services(stack, platform.has_value()));
   const auto images = CHAMBER_TRY(images_for(stack, surroundings, on_event));
   on_event({{"event", "progress"},
@@ -298,7 +299,7 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   std::optional<kind::InstallPlan> plan;
   if (platform) plan = CHAMBER_TRY(plan_installation(*platform, request.change, images.kubectl.parent_path()));
   const auto built_in = platform ? std::nullopt : BuiltInOperator::of(stack);
-  if (built_in) plan = CHAMBER_TRY(built_in->install_plan(images));
+  if (built_in) plan = CHAMBER_TRY(built_in->install_plan(images, surroundings));
   RunFolder folder = CHAMBER_TRY(RunFolder::create(request.folder));
   CHAMBER_CHECK(folder.will_make(kControlSocket));
   auto [ours, theirs] = CHAMBER_TRY(Channel::pair());

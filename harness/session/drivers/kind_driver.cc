@@ -32,8 +32,9 @@ Result<void> probe_kind(Capability capability) {
   return held;
 }
 
-Result<void> preflight_kind(const Stack& stack, const GivenServers&) {
-  const servers::Surroundings surroundings = servers::Surroundings::of_process();
+Result<void> preflight_kind(const Stack& stack, const GivenServers& given) {
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.given = given;
   CHAMBER_TRY(kind::Docker::find());
   CHAMBER_CHECK(kind::check_supply(stack, surroundings).context("--on kind"));
   return kind::check_machine(stack, kind::read_machine(surroundings.cache));

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "fixtures/platform/definition.h"
+#include "fixtures/servers/surroundings.h"
 #include "fixtures/substrates/kind/cluster/image_catalogue.h"
 #include "fixtures/substrates/kind/cluster/install_plan.h"
 #include "harness/session/platform/team_platform.h"
@@ -24,7 +25,8 @@ class BuiltInOperator {
   [[nodiscard]] kubernetes::PlatformFile platform() const;
   // The components that the operator will run. It needs no server. kInput for a stack that the operator cannot run.
   [[nodiscard]] Result<TeamPlatform> foresee() const;
-  [[nodiscard]] Result<kind::InstallPlan> install_plan(const kind::ImageCatalogue& images) const;
+  [[nodiscard]] Result<kind::InstallPlan> install_plan(const kind::ImageCatalogue& images,
+                                                       const servers::Surroundings& surroundings) const;
   // Marks what was found in the cluster as built in, and notes the operator's version and source.
   void claim(TeamPlatform& found, const kind::ImageCatalogue& images) const;
   // The stack without the servers that its pods do not need. A team's platform brings all of its own.
