@@ -13,6 +13,7 @@
 #include "harness/base/version.h"
 #include "harness/base/whole_file.h"
 #include "harness/process/isolation.h"
+#include "harness/session/node_logs.h"
 #include "harness/session/wire_format.h"
 #include "reports/evidence/changed_defaults.h"
 #include "reports/run/known_defects.h"
@@ -140,12 +141,18 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
   const SecretFinder finder(secrets().all());
   Substrate& substrate = request.platform.substrate();
   std::size_t logs = 0;
+  std::string unread;
   for (const NodeSpec& node : substrate.nodes()) {
     for (const std::string& path : node.logs) {
-      const auto text = substrate.files().read_file(node.name, path);
-      if (!text && text.error().kind() == ErrorKind::kUnavailable) continue;  // never begun
-      if (!text) return tl::unexpected(text.error());
-      for (const std::string& name : finder.find_in(*text)) {
+      const auto file = substrate.files().open_file(node.name, path);
+      if (!file && file.error().kind() == ErrorKind::kUnavailable) continue;  // never begun
+      if (!file) return tl::unexpected(file.error());
+      const auto names = secrets_in_log(**file, secrets().all());
+      if (!names) {
+        unread += fmt::format("; {} of {} was not searched: {}", path, node.name, names.error().message());
+        continue;
+      }
+      for (const std::string& name : *names) {
         result.evidence.push_back(fmt::format("{} in {} of {}", name, path, node.name));
       }
       ++logs;
@@ -169,6 +176,8 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
   // Every cell has secrets, be it only the keys of its certificates: who knows none looked for nothing.
   const bool any = !secrets().all().empty();
   if (any) result.judgement = result.evidence.empty() ? Judgement::kPass : Judgement::kFail;
+  if (!unread.empty() && result.evidence.empty()) result.judgement = Judgement::kInconclusive;
+  result.summary += unread;
   result.took = now() - started;
   return result;
 }

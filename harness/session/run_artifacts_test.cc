@@ -3,10 +3,13 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "fixtures/broken/breakages.h"
 #include "harness/base/version.h"
+#include "harness/session/node_logs.h"
 #include "reports/run/report.h"
 
 namespace chamber {
@@ -46,6 +49,16 @@ TEST(RunArtifacts, RecordThePlansKnownDefectsWithTheVersionThatRan) {
   EXPECT_EQ(defects->at(0).ran, "3.1.2");
   EXPECT_TRUE(defects->at(0).affected);
   EXPECT_THAT(defects->at(0).checks, ElementsAre("nodes recovered"));
+}
+
+TEST(RunArtifacts, ASecretIsFoundWhereTwoBlocksOfALogMeet) {
+  const std::vector<Secret> wanted{{"key", "first\nsecond\nthird"}, {"absent", "never logged"}};
+  for (const std::size_t before : {0U, 1U, 10U, 19U, 20U}) {
+    std::istringstream text(std::string(kLogBytesAtOnce - before, ' ') + R"(first\nsecond\nthird)");
+    EXPECT_THAT(secrets_in_log(text, wanted).value(), ElementsAre("key")) << before;
+  }
+  std::ifstream directory("/");
+  EXPECT_FALSE(secrets_in_log(directory, wanted));
 }
 
 }  // namespace

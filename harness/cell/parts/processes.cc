@@ -1,5 +1,7 @@
 #include "harness/cell/parts/processes.h"
 
+#include <sstream>
+
 namespace chamber {
 namespace {
 
@@ -51,6 +53,11 @@ Result<void> Files::write_file(std::string_view node, const NodeFile&) {
 
 Result<std::string> Files::read_file(std::string_view node, std::string_view) const {
   return cannot("read a file in", node);
+}
+
+Result<std::unique_ptr<std::istream>> Files::open_file(std::string_view node, std::string_view path) const {
+  std::string text = CHAMBER_TRY(read_file(node, path));
+  return std::make_unique<std::istringstream>(std::move(text));
 }
 
 Result<ExecResult> Commands::exec(std::string_view node, const ProcessSpec&, std::string_view, Deadline) {

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <array>
+#include <istream>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -61,6 +63,9 @@ class Files {
   // Replaces the file atomically.
   virtual Result<void> write_file(std::string_view node, const NodeFile& file);
   [[nodiscard]] virtual Result<std::string> read_file(std::string_view node, std::string_view path) const;
+  // For a file that may be too large for memory. kUnavailable when it does not exist.
+  [[nodiscard]] virtual Result<std::unique_ptr<std::istream>> open_file(std::string_view node,
+                                                                        std::string_view path) const;
 };
 
 class Commands {
