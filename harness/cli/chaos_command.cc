@@ -255,9 +255,7 @@ Result<int> replay(const ReplayOptions& options) {
     return fail(ErrorKind::kInput, "there is no run {}: neither {} nor {} has a plan.json", options.run, options.run,
                 below.string());
   }
-  // A plan is larger than any scenario may be.
-  const std::string text = CHAMBER_TRY(document::read_text(file, {.bytes = 16 << 20}));
-  const auto plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
+  const auto plan = CHAMBER_TRY(language::load_plan(file));
   CHAMBER_CHECK(use_services_of(plan.stack));
   Progress progress(style_of(options.common), options.common.verbose);
   const PlanRun run{.common = options.common,

@@ -11,7 +11,6 @@
 #include "harness/check/judge.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/model_guess.h"
-#include "harness/document/parse.h"
 #include "harness/history/load_any.h"
 #include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
@@ -77,8 +76,7 @@ Result<int> judge(const JudgeCommandOptions& options) {
 }
 
 Result<int> judge_run(const JudgeCommandOptions& options) {
-  const fs::path plan_file = options.path / "plan.json";
-  auto plan = CHAMBER_TRY(language::plan_from_json(CHAMBER_TRY(document::read_text(plan_file)), plan_file.string()));
+  auto plan = CHAMBER_TRY(language::load_plan(options.path / "plan.json"));
   CHAMBER_CHECK(use_services_of(plan.stack));
   if (options.has_time_limit) plan.timeouts.check.value = options.judge.limits.time;
   if (options.has_memory_limit) std::fputs("warning: --memory-limit applies only with --model\n", stderr);

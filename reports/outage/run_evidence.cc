@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "fixtures/registry/services.h"
-#include "harness/document/parse.h"
 #include "reports/run/report.h"
 #include "reports/run/server_logs.h"
 #include "scenarios/words/words.h"
@@ -105,8 +104,7 @@ RunEvidence::Setting RunEvidence::setting_of(const FailoverStep& step) const {
 
 Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const History& history) {
   RunEvidence run;
-  const std::string plan = CHAMBER_TRY(document::read_text(folder / "plan.json"));
-  run.plan = CHAMBER_TRY(language::plan_from_json(plan, "plan.json"));
+  run.plan = CHAMBER_TRY(language::load_plan(folder / "plan.json"));
   const auto is_known = [](const language::LoadEntry& load) {
     return language::standard_vocabulary().workload(*load.workload) != nullptr;
   };

@@ -1,15 +1,13 @@
 #include "reports/run/plan_values.h"
 
 #include "harness/base/log.h"
-#include "harness/document/parse.h"
 #include "scenarios/language/times/stretch.h"
 
 namespace chamber {
 namespace {
 
 Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
-  const std::string text = CHAMBER_TRY(document::read_text(file));
-  const language::Plan plan = CHAMBER_TRY(language::plan_from_json(text, file.string()));
+  const language::Plan plan = CHAMBER_TRY(language::load_plan(file));
   PlanValues values;
   for (const language::Setting& setting : language::settings_of(plan)) values.by_path[setting.path] = setting.value;
   values.stretch_note = language::stretch_note(plan);

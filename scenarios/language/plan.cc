@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "harness/document/json_value.h"
@@ -339,7 +340,13 @@ std::vector<Setting> settings_of(const Plan& plan) {
 Json to_json(const Plan& plan) {
   // Sources in the order of the plan, not of their names.
   Json json = saved_shape().write({kFormat, plan, {}});
-  for (const Setting& setting : settings_of(plan)) json["sources"][setting.path] = setting.source.text();
+  // An insertion by key would compare each path with all earlier ones.
+  Json::object_t sources;
+  std::set<std::string> paths;
+  for (const Setting& setting : settings_of(plan)) {
+    if (paths.insert(setting.path).second) sources.emplace_back(setting.path, setting.source.text());
+  }
+  json["sources"] = std::move(sources);
   return json;
 }
 
@@ -354,6 +361,11 @@ Result<Plan> plan_from_json(std::string_view text, std::string_view name) {
     located.source = source == saved->sources.end() ? Source{} : Source::said(source->second);
   });
   return std::move(saved->plan);
+}
+
+Result<Plan> load_plan(const std::filesystem::path& file) {
+  const std::string text = CHAMBER_TRY(document::read_text(file, kPlanLimits));
+  return plan_from_json(text, file.string());
 }
 
 }  // namespace chamber::language

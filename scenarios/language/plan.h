@@ -73,5 +73,7 @@ struct Setting {
 [[nodiscard]] document::Json to_json(const Plan& plan);
 // `name` stands for the file in the positions of mistakes.
 [[nodiscard]] Result<Plan> plan_from_json(std::string_view text, std::string_view name);
+// The plan of a long run is larger than other files may be.
+[[nodiscard]] Result<Plan> load_plan(const std::filesystem::path& file);
 
 }  // namespace chamber::language
