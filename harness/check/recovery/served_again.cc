@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/service/keys_in_use.h"
 
 namespace chamber {
 namespace {
@@ -79,6 +80,7 @@ std::deque<Streak> take_single_keys(const History& history, const ServedAgainOpt
       streak->over = true;
     }
   }
+  const std::size_t in_use = keys_in_use(load);
   for (Quiet& quiet : periods) {
     std::set<std::uint64_t> keys;
     std::set<std::uint64_t> late_keys;
@@ -90,7 +92,7 @@ std::deque<Streak> take_single_keys(const History& history, const ServedAgainOpt
       late_keys.insert(one->key);
       late[streak_of.at(one)] = one;
     }
-    if (late_keys.size() * options.keys_to_one > keys.size()) continue;
+    if (late.empty() || late_keys.size() * options.keys_to_one > std::min(keys.size(), in_use)) continue;
     for (const auto& [streak, last] : late) {
       if (streak->late == nullptr) streak->late_from = std::max(quiet.from, streak->failures.front()->intended);
       streak->late = last;

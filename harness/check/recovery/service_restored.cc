@@ -8,6 +8,7 @@
 
 #include "harness/check/exemptions.h"
 #include "harness/check/service/downtime.h"
+#include "harness/check/service/keys_in_use.h"
 #include "harness/check/service/kinds.h"
 
 namespace chamber {
@@ -50,12 +51,11 @@ class Restoration {
 
   // Faults that were never removed count with their start. Without faults it is the start of the load.
   [[nodiscard]] Instant last_fault_removed() const {
-    Instant last = load_.front()->intended;
-    for (const Event& event : history_.events) {
-      if (event.kind != EventKind::kFaultStart && event.kind != EventKind::kFaultUndo) continue;
-      if (!only_observes(history_, event.subject)) last = std::max(last, event.at);
-    }
-    return last;
+    const auto last = std::find_if(history_.events.rbegin(), history_.events.rend(), [&](const Event& event) {
+      return (event.kind == EventKind::kFaultStart || event.kind == EventKind::kFaultUndo) &&
+             !only_observes(history_, event.subject);
+    });
+    return std::max(load_.front()->intended, last == history_.events.rend() ? Instant::min() : last->at);
   }
 
   void judge_kind(std::string_view kind, const Tried& operations) {
@@ -124,7 +124,7 @@ class Restoration {
         if (operation->intended >= late) of_key.push_back(operation);
       }
     }
-    const std::size_t keys = failures.size();
+    const std::size_t keys = std::min(failures.size(), keys_in_use(load_));
     std::erase_if(failures, [&](const auto& key) {
       if (key.second.empty() || key.second.back()->intended < load_.back()->intended - 2 * kTimeToRecover) return true;
       return !is_stuck(*key.second.back()) && std::ssize(key.second) < kLeastLateFailures;

@@ -110,6 +110,16 @@ TEST_F(ServedMeansProgress, SeveralKeysThatNeverWorkAgainFail) {
   EXPECT_EQ(restored().summary, "write operations on 3 of 20 keys never succeeded again");
 }
 
+TEST_F(ServedMeansProgress, FullListsDoNotHideKeysThatNeverWorkAgain) {
+  add(Function::kAppend, 5, [&](std::int64_t at, Operation& append) {
+    const std::int64_t place = at / 5 % 20;
+    const bool is_stuck = at > 7000 && place % 7 == 0;
+    append.key = static_cast<std::uint64_t>((is_stuck ? 7000 : at) / 3200 * 20 + place);
+    if (is_stuck) refuse(append, "status 503");
+  });
+  EXPECT_EQ(restored().summary, "append operations on 3 of 20 keys never succeeded again");
+}
+
 TEST_F(ServedMeansProgress, KeysThatRefuseEveryCasWithTheCurrentValueFail) {
   add(Function::kCas, 50, [&](std::int64_t at, Operation& cas) {
     cas.key = static_cast<std::uint64_t>(at / 50 % 20);
