@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 
 namespace chamber {
@@ -16,15 +18,17 @@ bool only_observes(const History& history, std::string_view fault) {
 
 std::vector<Window> disturbing_faults(const History& history) {
   std::vector<Window> faults = fault_windows(history);
-  std::erase_if(faults, [&](const Window& fault) { return only_observes(history, fault.what); });
+  std::set<std::string_view> observing;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject == kOnlyObserves) observing.insert(event.detail);
+  }
+  std::erase_if(faults, [&](const Window& fault) { return observing.contains(fault.what); });
   return faults;
 }
 
 Instant removal_of(const History& history, const Window& fault) {
-  const auto undo = std::ranges::find_if(history.events, [&](const Event& event) {
-    return event.kind == EventKind::kFaultUndo && event.subject == fault.what && fault.overlaps(event.at, event.at);
-  });
-  return undo == history.events.end() ? fault.to : undo->at;
+  const Event* const undo = event_of(history, fault, EventKind::kFaultUndo);
+  return undo == nullptr ? fault.to : undo->at;
 }
 
 std::vector<Window> disturbed_periods(const History& history, Duration margin) {

@@ -11,10 +11,11 @@
 namespace chamber {
 
 const Event* event_of(const History& history, const Window& fault, EventKind kind) {
-  const auto found = std::ranges::find_if(history.events, [&](const Event& event) {
-    return event.kind == kind && event.subject == fault.what && fault.overlaps(event.at, event.at);
-  });
-  return found == history.events.end() ? nullptr : &*found;
+  auto event = std::ranges::lower_bound(history.events, fault.from, {}, &Event::at);
+  for (; event != history.events.end() && event->at <= fault.to; ++event) {
+    if (event->kind == kind && event->subject == fault.what) return &*event;
+  }
+  return nullptr;
 }
 
 CheckResult check_faults_proved(const History& history) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/service/window_index.h"
 
 namespace chamber {
 namespace {
@@ -54,14 +55,13 @@ std::vector<const Operation*> operations_of(const History& history, std::string_
   const auto number = history.find_name(workload);
   std::vector<Window> windows;
   if (when != When::kAlways) windows = when == When::kNoFault ? disturbing_faults(history) : fault_windows(history);
-  for (Window& window : windows) window.to += margin;
+  WindowIndex faults;
+  for (const Window& window : windows) faults.add({window.from, window.to + margin, ""});
   std::vector<const Operation*> operations;
   for (const Operation& operation : history.operations) {
     if (!workload.empty() && operation.workload != number) continue;
     if (when != When::kAlways) {
-      const bool fault = std::any_of(windows.begin(), windows.end(), [&](const Window& window) {
-        return window.overlaps(operation.intended, operation.end);
-      });
+      const bool fault = faults.overlaps(operation.intended, operation.end);
       if (fault != (when == When::kDuringFault)) continue;
     }
     operations.push_back(&operation);

@@ -26,7 +26,7 @@ bool exceeds_tolerance(const RunEvidence& run, const RunEvidence::Fault& fault,
   const auto is_member = [&](const std::string& node) { return node.substr(0, node.rfind('-')) == component.name; };
   std::set<std::string> away;
   for (const RunEvidence::Fault& other : run.faults) {
-    if (takes_nodes_away(other) && other.start_s < fault.undo_s && other.undo_s >= fault.undo_s)
+    if (other.start_s < fault.undo_s && other.undo_s >= fault.undo_s && takes_nodes_away(other))
       away.insert(other.nodes.begin(), other.nodes.end());
   }
   return std::ranges::any_of(fault.nodes, is_member) && std::ranges::count_if(away, is_member) > *component.tolerates;
@@ -82,7 +82,7 @@ class OutageWalk {
   // The outage may have begun for another reason, such as an earlier failover.
   void add_time_before_cause(const Milestone& ready, const std::string& old) {
     const auto cause = std::ranges::find_if(run_.faults, [&](const RunEvidence::Fault& fault) {
-      return targets_node(fault, old) && fault.end_s + kOrderSlackS >= at_s_;
+      return fault.end_s + kOrderSlackS >= at_s_ && targets_node(fault, old);
     });
     if (cause == run_.faults.end() || cause->start_s <= at_s_ + kOrderSlackS) return;
     if (cause->start_s >= std::min(ready.at_s, end_s_)) return;
@@ -115,10 +115,10 @@ class OutageWalk {
 
   // The faults that were in place from here on, and were undone by then.
   [[nodiscard]] std::vector<RunEvidence::Fault> faults_undone_by(double until_s) const {
-    std::vector<RunEvidence::Fault> found = run_.faults;
-    std::erase_if(found, [&](const RunEvidence::Fault& fault) {
-      return !takes_nodes_away(fault) || fault.start_s > at_s_ + kOrderSlackS || fault.undo_s <= at_s_ ||
-             fault.undo_s > until_s + kOrderSlackS;
+    std::vector<RunEvidence::Fault> found;
+    std::ranges::copy_if(run_.faults, std::back_inserter(found), [&](const RunEvidence::Fault& fault) {
+      return fault.start_s <= at_s_ + kOrderSlackS && fault.undo_s > at_s_ && fault.undo_s <= until_s + kOrderSlackS &&
+             takes_nodes_away(fault);
     });
     return found;
   }

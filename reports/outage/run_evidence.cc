@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <limits>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
@@ -29,7 +30,7 @@ void add_evidence_of(const Event& event, double at_s, RunEvidence& run) {
   }
   if (event.kind != EventKind::kFaultUndo && event.kind != EventKind::kFaultEnd) return;
   const auto open = std::ranges::find_if(
-      run.faults, [&](const RunEvidence::Fault& fault) { return fault.name == event.subject && fault.end_s > at_s; });
+      run.faults, [&](const RunEvidence::Fault& fault) { return fault.end_s > at_s && fault.name == event.subject; });
   if (open == run.faults.end()) return;
   open->undo_s = std::min(open->undo_s, at_s);
   if (event.kind == EventKind::kFaultEnd) open->end_s = at_s;
@@ -49,10 +50,21 @@ std::vector<std::string> texts_of_steps(const RunEvidence& run) {
   return found;
 }
 
-bool has_skewed_clock(const RunEvidence& run, const std::string& node) {
-  return std::ranges::any_of(run.faults, [&](const RunEvidence::Fault& fault) {
-    return fault.kind == "skew_clock" && std::ranges::count(fault.nodes, node) > 0;
-  });
+// By node: the timestamps that it may have logged with a wrong clock. A long run skews every node at some time.
+auto skewed_periods(const RunEvidence& run) {
+  std::optional<double> most_s;
+  for (const language::FaultEntry& fault : run.plan.faults) {
+    if (*fault.kind != "skew_clock") continue;
+    if (const auto by = fault.parameters.get<Duration>("by")) most_s = std::max(most_s.value_or(0), seconds(*by));
+  }
+  const double margin_s = most_s.value_or(std::numeric_limits<double>::infinity());
+  std::map<std::string, std::vector<std::pair<double, double>>> periods;
+  for (const RunEvidence::Fault& fault : run.faults) {
+    if (fault.kind != "skew_clock") continue;
+    for (const std::string& node : fault.nodes)
+      periods[node].emplace_back(fault.start_s - margin_s, fault.end_s + margin_s);
+  }
+  return periods;
 }
 
 // Runs up to version 0.3.0 have none.
@@ -121,10 +133,12 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   }
   for (const Event& event : history.events) add_evidence_of(event, seconds(event.at - history.origin), run);
 
+  auto skewed = skewed_periods(run);
   const double until_s = seconds(history.complete_until - history.origin);
   for (ServerLogs::Line& line : find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run))) {
     const std::string node = line.source.substr(0, line.source.find('.'));
-    if (!has_skewed_clock(run, node)) run.lines.push_back({line.at_s, node, std::move(line.text)});
+    const auto covers_it = [&](const auto& period) { return period.first <= line.at_s && line.at_s <= period.second; };
+    if (std::ranges::none_of(skewed[node], covers_it)) run.lines.push_back({line.at_s, node, std::move(line.text)});
   }
   return run;
 }

@@ -7,6 +7,7 @@
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/kinds.h"
+#include "harness/check/service/window_index.h"
 #include "harness/history/begun.h"
 
 namespace chamber {
@@ -30,12 +31,15 @@ class RequestTimer {
       : history_(history), rule_(rule) {
     all.insert(all.end(), probes.begin(), probes.end());
     std::erase_if(all, [](const Operation* one) { return one->outcome != Outcome::kOk; });
-    learn(all, {Instant::min(), kNever, ""}, Instant::min(), kNever);
+    std::ranges::stable_sort(all, {}, &Operation::start);
+    fastest_ = fastest_between(all, Instant::min(), kNever);
     Instant first_fault = kNever;
     for (const Window& fault : fault_windows(history)) {
       first_fault = std::min(first_fault, fault.from);
       const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
-      if (proof != nullptr && is_of_kind(fault, "delay")) learn(all, fault, proof->at, removal_of(history, fault));
+      if (proof == nullptr || !is_of_kind(fault, "delay")) continue;
+      delays_.add(fault);
+      fastest_in_delay_.push_back(fastest_between(all, proof->at, removal_of(history, fault)));
     }
     for (const Operation* one : all) {
       if (rule.slower_than) break;
@@ -74,31 +78,41 @@ class RequestTimer {
     return {one.function, one.function == Function::kConnect ? 0 : one.label};
   }
 
-  void learn(const std::vector<const Operation*>& answered, const Window& applies, Instant from, Instant to) {
-    auto& of_kind = fastest_.emplace_back(applies, std::map<Kind, Duration>()).second;
-    for (const Operation* one : answered) {
-      if (one->start < from || one->end > to) continue;
+  using Fastest = std::map<Kind, Duration>;
+  static Duration time_of(const Fastest& fastest, Kind kind) {
+    const auto found = fastest.find(kind);
+    return found == fastest.end() ? Duration() : found->second;
+  }
+
+  // `answered` is by start.
+  static Fastest fastest_between(const std::vector<const Operation*>& answered, Instant from, Instant to) {
+    Fastest of_kind;
+    const auto first = std::ranges::lower_bound(answered, from, {}, &Operation::start);
+    for (const Operation* one : std::span(first, answered.end())) {
+      if (one->start > to) break;
+      if (one->end > to) continue;
       Duration& fastest = of_kind.try_emplace(kind_of(*one), Duration::max()).first->second;
       fastest = std::min(fastest, one->end - one->start);
     }
+    return of_kind;
   }
 
-  [[nodiscard]] Duration usual(const Operation& one) const { return fastest_during(one, kind_of(one), 0); }
+  [[nodiscard]] Duration usual(const Operation& one) const {
+    return std::max(time_of(fastest_, kind_of(one)), fastest_when_delayed(one, kind_of(one)));
+  }
 
   // Over a delayed link, a request that must open a connection takes many round trips more. The bound on jitter
   // keeps an early stall from excusing itself.
   [[nodiscard]] Duration patience(const Operation& one) const {
     const auto times = jitter_.find(kind_of(one));
     const Duration median = times == jitter_.end() ? Duration() : times->second[times->second.size() / 2];
-    return rule_.patience + std::min(2 * median, 4 * usual(one)) + fastest_during(one, {Function::kConnect, 0}, 1);
+    return rule_.patience + std::min(2 * median, 4 * usual(one)) + fastest_when_delayed(one, {Function::kConnect, 0});
   }
 
-  [[nodiscard]] Duration fastest_during(const Operation& one, Kind kind, std::size_t first_window) const {
+  [[nodiscard]] Duration fastest_when_delayed(const Operation& one, Kind kind) const {
     Duration most{};
-    for (const auto& [window, of_kind] : std::span(fastest_).subspan(first_window)) {
-      const auto fastest = window.overlaps(one.start, one.end) ? of_kind.find(kind) : of_kind.end();
-      if (fastest != of_kind.end()) most = std::max(most, fastest->second);
-    }
+    delays_.for_each(one.start, one.end,
+                     [&](std::size_t i) { most = std::max(most, time_of(fastest_in_delay_[i], kind)); });
     return most;
   }
 
@@ -110,7 +124,9 @@ class RequestTimer {
 
   const History& history_;
   const DowntimeRule& rule_;
-  std::vector<std::pair<Window, std::map<Kind, Duration>>> fastest_;  // in the run, and during each proven `delay`
+  Fastest fastest_;     // in the run
+  WindowIndex delays_;  // each proven `delay`
+  std::vector<Fastest> fastest_in_delay_;
   std::map<Kind, std::vector<Instant>> prompt_answers_;
   std::map<Kind, std::vector<Duration>> jitter_;  // latencies above the fastest, before the first fault
 };
