@@ -47,14 +47,19 @@ ProfileRules rules_of(ChaosProfile profile) {
 
 class Drawer {
  public:
-  Drawer(const ChaosRequest& request, const std::vector<FaultKind>& kinds)
+  Drawer(const ChaosRequest& request, const std::vector<ActionDefinition>& kinds)
       : request_(request), rules_(rules_of(request.profile)), random_(Random(request.seed).fork("chaos")) {
     for (const ChaosComponent& component : request.components) {
       if (component.tolerates > 0) components_.push_back(&component);
     }
-    for (const FaultKind& kind : kinds) {
-      if (kind.drawing && weight(kind) > 0 && !able(*kind.drawing).empty()) kinds_.push_back(&kind);
+    for (const ActionDefinition& kind : kinds) {
+      if (kind.random && weight(kind) > 0 && !able(kind.spec).empty()) kinds_.push_back(&kind);
     }
+    // Released seeds count these two in the other order than the schema lists them.
+    const auto power = std::ranges::adjacent_find(kinds_, [](const auto* first, const auto* second) {
+      return first->spec.name == "lose_power" && second->spec.name == "restart";
+    });
+    if (power != kinds_.end()) std::iter_swap(power, power + 1);
   }
 
   [[nodiscard]] bool can_draw() const { return !kinds_.empty(); }
@@ -96,39 +101,39 @@ class Drawer {
   }
 
   DrawnFault one(Duration at) {
-    const FaultKind& kind = pick_kind();
-    const Drawing& drawing = *kind.drawing;
-    const std::vector<const ChaosComponent*> all = able(drawing);
+    const ActionDefinition& kind = pick_kind();
+    const RandomRanges& ranges = *kind.random;
+    const std::vector<const ChaosComponent*> all = able(kind.spec);
     const ChaosComponent& component = *all[random_.below(all.size())];
     DrawnFault fault{.at = at,
-                     .kind = kind.name,
+                     .kind = kind.spec.name,
                      .component = component.name,
                      .target = pick_target(component),
-                     .length = between({drawing.shortest, drawing.longest}),
-                     .aftermath = drawing.aftermath,
+                     .length = between({ranges.shortest, ranges.longest}),
+                     .aftermath = ranges.aftermath,
                      .parameters = {}};
-    for (const DrawnParameter& parameter : drawing.parameters) fault.parameters[parameter.name] = text_of(parameter);
+    for (const RandomParameter& parameter : ranges.parameters) fault.parameters[parameter.name] = text_of(parameter);
     return fault;
   }
 
   // Those whose nodes it can be done to. Of every kind that is drawn there is one.
-  [[nodiscard]] std::vector<const ChaosComponent*> able(const Drawing& drawing) const {
-    const auto& only = drawing.components;
+  [[nodiscard]] std::vector<const ChaosComponent*> able(const language::FaultSpec& spec) const {
+    const auto& only = spec.only_for;
     std::vector<const ChaosComponent*> all;
     for (const ChaosComponent* component : components_) {
       if (!only.empty() && std::find(only.begin(), only.end(), component->name) == only.end()) continue;
-      if (drawing.takes_disk && !component->can_lose_power) continue;
-      if (drawing.takes_memory && !component->can_limit_memory) continue;
+      if ((spec.effects.occupies == "disk" || spec.effects.loses_unsynced_data) && !component->can_lose_power) continue;
+      if (spec.effects.occupies == "memory" && !component->can_limit_memory) continue;
       all.push_back(component);
     }
     return all;
   }
 
-  const FaultKind& pick_kind() {
+  const ActionDefinition& pick_kind() {
     std::uint64_t sum = 0;
-    for (const FaultKind* kind : kinds_) sum += weight(*kind);
+    for (const ActionDefinition* kind : kinds_) sum += weight(*kind);
     std::uint64_t drawn = random_.below(sum);
-    for (const FaultKind* kind : kinds_) {
+    for (const ActionDefinition* kind : kinds_) {
       if (drawn < weight(*kind)) return *kind;
       drawn -= weight(*kind);
     }
@@ -143,7 +148,7 @@ class Drawer {
     return fmt::format("{}-{}", component.name, node);
   }
 
-  std::string text_of(const DrawnParameter& parameter) {
+  std::string text_of(const RandomParameter& parameter) {
     if (!parameter.choices.empty()) return parameter.choices[random_.below(parameter.choices.size())];
     const std::uint64_t number = parameter.least + random_.below(parameter.most - parameter.least + 1);
     return fmt::format("{}{}", number, parameter.unit);
@@ -165,8 +170,8 @@ class Drawer {
     return at_once < rules_.at_once && of_component < (*component)->tolerates;
   }
 
-  [[nodiscard]] std::uint64_t weight(const FaultKind& kind) const {
-    return request_.profile == ChaosProfile::kCalm ? kind.drawing->calm : kind.drawing->rough;
+  [[nodiscard]] std::uint64_t weight(const ActionDefinition& kind) const {
+    return request_.profile == ChaosProfile::kCalm ? kind.random->calm : kind.random->rough;
   }
 
   Duration between(const Range& range) {
@@ -177,7 +182,7 @@ class Drawer {
   const ChaosRequest& request_;
   const ProfileRules rules_;
   Random random_;
-  std::vector<const FaultKind*> kinds_;
+  std::vector<const ActionDefinition*> kinds_;
   std::vector<const ChaosComponent*> components_;
   std::vector<DrawnFault> faults_;
 };
@@ -195,7 +200,7 @@ Result<ChaosProfile> chaos_profile_from(std::string_view name) {
   return fail(ErrorKind::kInput, "there is no profile '{}'; use calm or rough", name);
 }
 
-Result<ChaosSchedule> draw_schedule(const ChaosRequest& request, const std::vector<FaultKind>& kinds) {
+Result<ChaosSchedule> draw_schedule(const ChaosRequest& request, const std::vector<ActionDefinition>& kinds) {
   if (request.length < kShortestChaos) {
     return fail(ErrorKind::kInput, "chaos for {} is too short for a storm and a quiet period; write at least {}",
                 human(request.length), human(kShortestChaos));

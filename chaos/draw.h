@@ -3,7 +3,7 @@
 //
 // Time is divided into storms, in which faults come and overlap, and quiet periods, in which none is on and recovery
 // is judged; the last quiet period is the final heal. At no moment are more nodes of a component hurt than it
-// tolerates; a node counts as hurt for some time after its fault has ended (Drawing::aftermath).
+// tolerates; a node counts as hurt for some time after its fault has ended (RandomRanges::aftermath).
 #pragma once
 
 #include <cstdint>
@@ -69,9 +69,10 @@ struct ChaosRequest {
 // The shortest run with a storm and a quiet period.
 inline constexpr Duration kShortestChaos = std::chrono::minutes(1);
 
-// Draws from those kinds that say how (FaultKind::drawing) and that a component here can have. kInput when the length
-// is too short, or when nothing can be hurt: no component tolerates the loss of a node.
-[[nodiscard]] Result<ChaosSchedule> draw_schedule(const ChaosRequest& request, const std::vector<FaultKind>& kinds);
+// Draws from those kinds that say how (ActionDefinition::random) and that a component here can have. kInput when the
+// length is too short, or when nothing can be hurt: no component tolerates the loss of a node.
+[[nodiscard]] Result<ChaosSchedule> draw_schedule(const ChaosRequest& request,
+                                                  const std::vector<ActionDefinition>& kinds);
 
 // One line a fault and a quiet period, in order of time.
 [[nodiscard]] std::string describe(const ChaosSchedule& schedule);

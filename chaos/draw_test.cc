@@ -38,9 +38,9 @@ std::int64_t most_hurt(const ChaosSchedule& schedule, const std::string& compone
   return most;
 }
 
-std::vector<FaultKind> local_kinds() {
-  std::vector<FaultKind> kinds = fault_kinds();
-  std::erase_if(kinds, [](const FaultKind& kind) { return kind.name == "delete_pod"; });
+std::vector<ActionDefinition> local_kinds() {
+  std::vector<ActionDefinition> kinds = fault_definitions();
+  std::erase_if(kinds, [](const ActionDefinition& kind) { return kind.spec.name == "delete_pod"; });
   return kinds;
 }
 
@@ -77,17 +77,15 @@ TEST(Draw, NeverExceedsTheToleranceForTenThousandSeeds) {
 // The text of seed 7, as every machine must draw it. It changes when a fault becomes drawable or a rule changes, never
 // with the compiler or the machine.
 TEST(Draw, TheSameSeedGivesTheSameScheduleEverywhere) {
-  const FaultKind kill{
-      "kill", "", false,
-      Drawing{std::chrono::seconds(3), std::chrono::seconds(10), std::chrono::seconds(20), 1, 2, {}, {}}};
-  const FaultKind delay{"delay", "", true,
-                        Drawing{std::chrono::seconds(5),
-                                std::chrono::seconds(9),
-                                std::chrono::seconds(5),
-                                1,
-                                1,
-                                {},
-                                {{"add", "ms", 5, 90, {}}}}};
+  const ActionDefinition kill{
+      {"kill", ""},
+      nullptr,
+      RandomRanges{std::chrono::seconds(3), std::chrono::seconds(10), std::chrono::seconds(20), 1, 2}};
+  const ActionDefinition delay{
+      {"delay", ""},
+      nullptr,
+      RandomRanges{
+          std::chrono::seconds(5), std::chrono::seconds(9), std::chrono::seconds(5), 1, 1, {{"add", "ms", 5, 90, {}}}}};
   const auto schedule = draw_schedule(production(7, ChaosProfile::kRough, minutes(1)), {kill, delay});
   ASSERT_TRUE(schedule);
   EXPECT_EQ(describe(*schedule),
@@ -109,15 +107,16 @@ TEST(Draw, DrawsEveryKindThatSaysHow) {
     ASSERT_TRUE(schedule);
     for (const DrawnFault& fault : schedule->faults) drawn.insert(fault.kind);
   }
-  for (const FaultKind& kind : local_kinds()) {
-    EXPECT_EQ(drawn.contains(kind.name), kind.drawing.has_value()) << kind.name;
+  for (const ActionDefinition& kind : local_kinds()) {
+    EXPECT_EQ(drawn.contains(kind.spec.name), kind.random.has_value()) << kind.spec.name;
   }
 }
 
 TEST(Draw, KeepsAKindToItsComponents) {
-  const FaultKind kind{
-      "seal", "", false,
-      Drawing{std::chrono::seconds(3), std::chrono::seconds(5), std::chrono::seconds(5), 1, 1, {"vault"}, {}}};
+  const ActionDefinition kind{
+      {.name = "seal", .doc = "", .only_for = {"vault"}},
+      nullptr,
+      RandomRanges{std::chrono::seconds(3), std::chrono::seconds(5), std::chrono::seconds(5), 1, 1}};
   const auto schedule = draw_schedule(production(1), {kind});
   ASSERT_TRUE(schedule);
   EXPECT_FALSE(schedule->faults.empty());
@@ -145,9 +144,9 @@ TEST(Draw, HurtsDisksAndMemoryOnlyWhereTheyAreOurs) {
 }
 
 TEST(Draw, AStackWithoutTheseKeepsItsSchedules) {
-  std::vector<FaultKind> as_before = local_kinds();
-  std::erase_if(as_before, [](const FaultKind& kind) {
-    return kind.drawing && (kind.drawing->takes_disk || kind.drawing->takes_memory);
+  std::vector<ActionDefinition> as_before = local_kinds();
+  std::erase_if(as_before, [](const ActionDefinition& kind) {
+    return kind.spec.name.ends_with("_disk") || kind.spec.name == "lose_power" || kind.spec.name == "limit_memory";
   });
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     ChaosRequest request = production(seed);
@@ -162,12 +161,13 @@ TEST(Draw, AStackWithoutTheseKeepsItsSchedules) {
 }
 
 TEST(Draw, RefusesWhatItCannotDo) {
-  EXPECT_THAT(
-      draw_schedule(production(1, ChaosProfile::kCalm, std::chrono::seconds(30)), fault_kinds()).error().message(),
-      HasSubstr("too short"));
+  EXPECT_THAT(draw_schedule(production(1, ChaosProfile::kCalm, std::chrono::seconds(30)), fault_definitions())
+                  .error()
+                  .message(),
+              HasSubstr("too short"));
   ChaosRequest minimal = production(1);
   for (ChaosComponent& component : minimal.components) component.tolerates = 0;
-  EXPECT_EQ(draw_schedule(minimal, fault_kinds()).error().kind(), ErrorKind::kInput);
+  EXPECT_EQ(draw_schedule(minimal, fault_definitions()).error().kind(), ErrorKind::kInput);
   EXPECT_EQ(chaos_profile_from("wild").error().kind(), ErrorKind::kInput);
 }
 

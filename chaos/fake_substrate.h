@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "chaos/fault.h"
+#include "fixtures/platform/platform.h"
 
 namespace chamber {
 
@@ -352,24 +353,22 @@ class FakeSubstrate final : public Substrate,
 
 class FaultTest : public testing::Test {
  protected:
-  std::unique_ptr<Fault> make(const std::string& kind, const LinkRule& link = {},
-                              const std::string& direction = "both") {
-    FaultRequest request{.kind = kind, .targets = {"vault-0"}};
-    request.direction = direction;
-    request.time_to_live = std::chrono::seconds(5);
-    request.link = link;
-    auto made = make_fault(request, substrate_);
-    EXPECT_TRUE(made) << made.error().message();
-    return std::move(*made);
+  using Values = decltype(ActionRequest::values);
+
+  MadeAction try_make(const ActionRequest& request) { return find_fault(request.name)->make(request, *platform_); }
+
+  std::unique_ptr<Fault> make(const std::string& kind, const Values& values = {}) {
+    return try_make({.name = kind, .targets = {"vault-0"}, .values = values, .time_to_live = kTimeToLive}).value();
   }
 
   std::unique_ptr<Fault> make_of_program(const std::string& kind, const std::string& program) {
-    auto made = make_fault({.kind = kind, .targets = {"vault-0"}, .program = program}, substrate_);
-    EXPECT_TRUE(made) << made.error().message();
-    return std::move(*made);
+    return make(kind, {{"program", program}});
   }
 
+  static constexpr Duration kTimeToLive = std::chrono::milliseconds(200);
   FakeSubstrate substrate_;
+  Definitions no_components_;
+  std::unique_ptr<Platform> platform_ = Platform::connect(no_components_, {}, substrate_).value();
 };
 
 }  // namespace chamber

@@ -46,11 +46,11 @@ TEST_F(FaultTest, EveryKindProvesItselfAndIsUndone) {
     EXPECT_TRUE(substrate_.processes().stopped_in("vault-0").empty()) << kind;
     substrate_.fake_links().open = true;
   }
-  const LinkRule delay{.delay = std::chrono::milliseconds(50)};
-  const LinkRule loss{.loss = 0.3};
-  const LinkRule rate{.rate_bits_per_second = 1'000'000};
+  const Values delay{{"add", Duration(std::chrono::milliseconds(50))}};
+  const Values loss{{"share", 0.3}};
+  const Values rate{{"per_second", std::int64_t{125'000}}};
   for (const auto& [kind, link] :
-       {std::pair("partition", LinkRule{}), {"delay", delay}, {"loss", loss}, {"thin", rate}}) {
+       {std::pair("partition", Values{}), {"delay", delay}, {"loss", loss}, {"thin", rate}}) {
     const auto fault = make(kind, link);
     ASSERT_TRUE(fault->apply()) << kind;
     const auto proof = fault->prove({});
@@ -64,10 +64,10 @@ TEST_F(FaultTest, EveryKindProvesItselfAndIsUndone) {
 TEST_F(FaultTest, AFaultThatDoesNothingIsNotProven) {
   substrate_.signals_work = false;
   substrate_.fake_links().effective = false;
-  const LinkRule delay{.delay = std::chrono::milliseconds(50)};
-  const LinkRule loss{.loss = 0.3};
+  const Values delay{{"add", Duration(std::chrono::milliseconds(50))}};
+  const Values loss{{"share", 0.3}};
   for (const auto& [kind, link] :
-       {std::pair("kill", LinkRule{}), {"pause", {}}, {"partition", {}}, {"delay", delay}, {"loss", loss}}) {
+       {std::pair("kill", Values{}), {"pause", {}}, {"partition", {}}, {"delay", delay}, {"loss", loss}}) {
     const auto fault = make(kind, link);
     ASSERT_TRUE(fault->apply()) << kind;
     EXPECT_FALSE(fault->prove({})) << kind;
@@ -107,25 +107,23 @@ TEST_F(FaultTest, APowerLossThatIsNoneIsNotProven) {
 }
 
 TEST_F(FaultTest, ADiskIsHurtUntilTheEnd) {
-  const DiskTrouble full{.leaves = 4096};
-  const DiskTrouble hangs{.calls = {DiskCall::kSync}, .hangs = true};
-  const DiskTrouble fails{.calls = {DiskCall::kRead}, .fails = 1};
-  const DiskTrouble damages{.damages = 0.5};
+  const Values full{{"leaves", std::int64_t{4096}}};
+  const Values hangs{{"calls", "syncs"}};
+  const Values fails{{"calls", "reads"}};
+  const Values damages{{"how", "damaged"}, {"share", 0.5}};
   for (const auto& [kind, trouble, said] :
        {std::tuple("fail_disk", damages, "5 pages came back damaged"),
         std::tuple("fill_disk", full, "1 writes found no room"), std::tuple("stall_disk", hangs, "2 calls wait"),
         std::tuple("fail_disk", fails, "4 calls failed")}) {
-    const FaultRequest request{
-        .kind = kind, .targets = {"vault-0"}, .time_to_live = std::chrono::milliseconds(100), .disk = trouble};
     substrate_.fake_disks.effective = true;
-    const auto fault = *make_fault(request, substrate_);
+    const auto fault = make(kind, trouble);
     ASSERT_TRUE(fault->apply()) << kind;
-    EXPECT_EQ(substrate_.fake_disks.lasts->time_to_live, request.time_to_live);
+    EXPECT_EQ(substrate_.fake_disks.lasts->time_to_live, kTimeToLive);
     EXPECT_THAT(*fault->prove({}), HasSubstr(said));
     ASSERT_TRUE(fault->undo()) << kind;
     EXPECT_FALSE(substrate_.fake_disks.lasts) << kind;
-    EXPECT_EQ(fault->restarted(), request.targets);
-    EXPECT_EQ(fault->findings().empty(), trouble.damages == 0) << kind;
+    EXPECT_EQ(fault->restarted(), std::vector<std::string>{"vault-0"});
+    EXPECT_EQ(fault->findings().empty(), !trouble.contains("how")) << kind;
     for (const Finding& finding : fault->findings()) EXPECT_TRUE(finding.held) << finding.seen;
     substrate_.fake_disks.effective = false;
     EXPECT_FALSE(fault->prove({})) << kind << " hurts nobody";
@@ -133,7 +131,7 @@ TEST_F(FaultTest, ADiskIsHurtUntilTheEnd) {
     EXPECT_TRUE(fault->findings().empty()) << "no damaged page was read";
   }
   substrate_.has_disk = false;
-  EXPECT_EQ(make_fault({.kind = "fill_disk", .targets = {"vault-0"}}, substrate_).error().kind(), ErrorKind::kHarness);
+  EXPECT_EQ(try_make({.name = "fill_disk", .targets = {"vault-0"}}).error().kind(), ErrorKind::kHarness);
 }
 
 TEST_F(FaultTest, APodIsReplacedByAnother) {
@@ -147,12 +145,12 @@ TEST_F(FaultTest, APodIsReplacedByAnother) {
   ASSERT_TRUE(nothing->apply());
   EXPECT_THAT(nothing->prove({}).error().message(), HasSubstr("still the pod"));
   substrate_.are_pods = false;
-  EXPECT_EQ(make_fault({.kind = "delete_pod", .targets = {"vault-0"}}, substrate_).error().kind(), ErrorKind::kHarness);
+  EXPECT_EQ(try_make({.name = "delete_pod", .targets = {"vault-0"}}).error().kind(), ErrorKind::kHarness);
 }
 
 TEST_F(FaultTest, EvictionGoesAsFarAsTheBudgetLetsIt) {
   const auto evict_both = [this] {
-    auto fault = make_fault({.kind = "evict_pod", .targets = {"vault-0", "vault-1"}}, substrate_);
+    auto fault = try_make({.name = "evict_pod", .targets = {"vault-0", "vault-1"}});
     EXPECT_TRUE(fault && (*fault)->apply());
     return std::move(*fault);
   };
@@ -180,26 +178,20 @@ TEST_F(FaultTest, ADrainEvictsAllThatMayGoAndBringsThemBack) {
 }
 
 TEST_F(FaultTest, DirectionsAreSeenFromTheTarget) {
-  const auto out = make("partition", {}, "out");
+  const auto out = make("partition", {{"direction", "out"}});
   ASSERT_TRUE(out->apply());
   EXPECT_EQ(substrate_.fake_links().active(), 1U);
   EXPECT_EQ(substrate_.fake_links().sender_of_last(), std::vector<std::string>{"vault-0"});
   ASSERT_TRUE(out->undo());
-  const auto in = make("partition", {}, "in");
+  const auto in = make("partition", {{"direction", "in"}});
   ASSERT_TRUE(in->apply());
   EXPECT_EQ(substrate_.fake_links().sender_of_last(), std::vector<std::string>{"vault-1"});
 }
 
 TEST_F(FaultTest, NonsenseIsRefused) {
-  FaultRequest request{.kind = "set-on-fire", .targets = {"vault-0"}};
-  EXPECT_EQ(make_fault(request, substrate_).error().kind(), ErrorKind::kInput);
-  request.kind = "kill";
-  request.targets.clear();
-  EXPECT_EQ(make_fault(request, substrate_).error().kind(), ErrorKind::kInput);
-  request.kind = "partition";
-  request.targets = {"vault-0"};
-  request.others = {"vault-0"};
-  EXPECT_THAT(make_fault(request, substrate_).error().message(), HasSubstr("on both sides"));
+  EXPECT_EQ(find_fault("set-on-fire"), nullptr);
+  EXPECT_THAT(try_make({.name = "partition", .targets = {"vault-0"}, .others = {"vault-0"}}).error().message(),
+              HasSubstr("on both sides"));
 }
 
 }  // namespace

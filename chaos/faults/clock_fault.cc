@@ -19,18 +19,15 @@ Duration since_1970() {
   return std::chrono::system_clock::now().time_since_epoch();
 }
 
-class ClockFault final : public Fault {
+class ClockFault final : public NodeFault {
  public:
-  ClockFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  ClockFault(ActionRequest request, Substrate& substrate, ClockSkew skew, TimeOfNode time_of)
+      : NodeFault(std::move(request), substrate), skew_(skew), time_of_(std::move(time_of)) {}
 
   Result<void> apply() override {
     began_ = now();
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(substrate_.clocks()->skew_clock(node, request_.time.skew, request_.time_to_live));
+      CHAMBER_CHECK(substrate_.clocks()->skew_clock(node, skew_, request_.time_to_live));
     }
     return {};
   }
@@ -61,27 +58,58 @@ class ClockFault final : public Fault {
   // How far off the time is that its server says, when that is as far as it should be.
   Result<Duration> says(const std::string& node) {
     const Duration asked = since_1970();
-    const Duration said = std::chrono::seconds(CHAMBER_TRY(request_.time.of(node)));
+    const Duration said = std::chrono::seconds(CHAMBER_TRY(time_of_(node)));
     const Duration answered = since_1970();
-    const Duration meant = request_.time.skew.after(now() - began_);
+    const Duration meant = skew_.after(now() - began_);
     const Duration off = said - answered;
     if (std::max(meant, -meant) < kLeastTold) return fail(ErrorKind::kUnavailable, "it is not far off yet");
     if (said + kOneSecond >= asked + meant - kOneSecond && said <= answered + meant + kOneSecond) return off;
     return fail(ErrorKind::kUnavailable, "its time is {} s off, and not {} s", off / kOneSecond, meant / kOneSecond);
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
+  ClockSkew skew_;
+  TimeOfNode time_of_;
   Instant began_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Fault>> make_clock_fault(const FaultRequest& request, Substrate& substrate) {
-  if (!request.time.of) return fail(ErrorKind::kHarness, "a wrong time without who says it");
-  if (substrate.clocks() == nullptr)
-    return fail(ErrorKind::kHarness, "substrate {} cannot inject clock skew", substrate.name());
-  return std::make_unique<ClockFault>(request, substrate);
+MadeAction make_clock_fault(const ActionRequest& request, Substrate& substrate, TimeOfNode time_of) {
+  CHAMBER_CHECK(require_part(substrate.clocks(), request, substrate));
+  const Duration by = CHAMBER_TRY(request.get<Duration>("by"));
+  const ClockSkew skew{request.get_or("behind", false) ? -by : by, request.get_or("over", Duration::zero())};
+  return std::make_unique<ClockFault>(request, substrate, skew, std::move(time_of));
+}
+
+std::vector<ActionDefinition> clock_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec by = {.name = "by",
+                                  .type = spec::ParameterType::kDuration,
+                                  .doc = "The offset by which the clock is ahead.",
+                                  .required = true,
+                                  .bounds = language::between(std::chrono::seconds(5), std::chrono::hours(24 * 3650))};
+  const spec::ParameterSpec behind = {.name = "behind",
+                                      .type = spec::ParameterType::kFlag,
+                                      .doc = "The clock is behind instead of ahead.",
+                                      .fallback = false};
+  const spec::ParameterSpec over = {.name = "over",
+                                    .type = spec::ParameterType::kDuration,
+                                    .doc = "The clock drifts to the offset over this time. By default it jumps.",
+                                    .fallback = Duration(0),
+                                    .bounds = language::between(Duration(0), std::chrono::hours(24))};
+  const auto make = [](const ActionRequest& request, Platform& platform) {
+    return make_clock_fault(request, platform.substrate(), std::bind_front(&Platform::time_of, &platform));
+  };
+  // Chaos stays below the half minute by which a new Vault leader backdates its certificate (what-servers-do.md).
+  return {{{.name = "skew_clock",
+            .doc = "Clock skew: the node's processes see a wrong time, Go programs too. File timestamps stay correct.",
+            .parameters = {by, behind, over},
+            .requirements = {{Capability::kClockSkew}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.occupies = "clock"},
+            .fits = [](const language::ComponentSpec& one) { return one.tells_time; }},
+           make,
+           RandomRanges{seconds(5), seconds(15), seconds(10), 0, 1, {{"by", "s", 5, 25}}}}};
 }
 
 }  // namespace chamber

@@ -3,12 +3,13 @@
 
 #include <memory>
 
-#include "chaos/fault.h"
+#include "chaos/faults/node_fault.h"
 
 namespace chamber {
 
-inline constexpr const char* kSkewClock = "skew_clock";
+// As the node's server says it, in seconds since 1970.
+using TimeOfNode = std::function<Result<std::int64_t>(const std::string& node)>;
 
-Result<std::unique_ptr<Fault>> make_clock_fault(const FaultRequest& request, Substrate& substrate);
+MadeAction make_clock_fault(const ActionRequest& request, Substrate& substrate, TimeOfNode time_of);
 
 }  // namespace chamber

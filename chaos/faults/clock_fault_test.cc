@@ -17,13 +17,15 @@ using testing::HasSubstr;
 class ClockFaultTest : public FaultTest {
  protected:
   std::unique_ptr<Fault> skewed(Duration by) {
-    const WrongTime time{.skew = {by}, .of = [this](const std::string&) -> Result<std::int64_t> {
-                           return std::time(nullptr) + (hidden ? 0 : substrate_.clock_off_by / std::chrono::seconds(1));
-                         }};
-    auto made = make_fault(
-        {.kind = kSkewClock, .targets = {"vault-0"}, .time_to_live = milliseconds(300), .time = time}, substrate_);
-    EXPECT_TRUE(made) << made.error().message();
-    return std::move(*made);
+    const auto time_of = [this](const std::string&) -> Result<std::int64_t> {
+      return std::time(nullptr) + (hidden ? 0 : substrate_.clock_off_by / std::chrono::seconds(1));
+    };
+    return make_clock_fault({.name = "skew_clock",
+                             .targets = {"vault-0"},
+                             .values = {{"by", by}},
+                             .time_to_live = milliseconds(300)},
+                            substrate_, time_of)
+        .value();
   }
   bool hidden = false;  // from the server
 };

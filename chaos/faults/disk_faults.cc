@@ -1,33 +1,51 @@
-#include "chaos/faults/disk_faults.h"
-
 #include <algorithm>
-#include <array>
 
+#include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/disk/damaged_pages.h"
+#include "scenarios/language/invariant.h"
 
 namespace chamber {
 namespace {
 
 using std::chrono::milliseconds;
 
-constexpr std::array kKinds{"fill_disk", "stall_disk", "fail_disk"};
-
-class DiskFault final : public Fault {
- public:
-  DiskFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
+DiskTrouble disk_trouble(const ActionRequest& request) {
+  DiskTrouble trouble;
+  trouble.time_to_live = request.time_to_live;
+  if (request.name == "fill_disk") {
+    trouble.leaves = static_cast<std::uint64_t>(request.get_or<std::int64_t>("leaves", 0));
+    return trouble;
   }
+  const auto calls = request.get_or<std::string>("calls", "all");
+  if (calls == "all" || calls == "reads") trouble.calls.insert(DiskCall::kRead);
+  if (calls == "all" || calls == "writes") trouble.calls.insert(DiskCall::kWrite);
+  if (calls == "all" || calls == "syncs") trouble.calls.insert(DiskCall::kSync);
+  if (request.name == "fail_disk") {
+    (request.get_or<std::string>("how", "") == "damaged" ? trouble.damages : trouble.fails) =
+        request.get_or("share", 1.0);
+    trouble.seed = request.seed;
+    return trouble;
+  }
+  trouble.add = request.get_or("add", Duration::zero());
+  trouble.hangs = trouble.add == Duration::zero();
+  return trouble;
+}
+
+std::string why_no_page_is_repaired(const language::Parameters& parameters, Duration) {
+  if (language::text_of(parameters, "how") == "damaged") return "";
+  return "it verifies the repair of pages only with `how: damaged`; write that, or remove the check";
+}
+
+class DiskFault final : public NodeFault {
+ public:
+  using NodeFault::NodeFault;
 
   Result<void> apply() override {
-    DiskTrouble trouble = request_.disk;
-    trouble.time_to_live = request_.time_to_live;
     for (const std::string& node : request_.targets) {
       ran_before_.push_back(running_processes(substrate_, node));
-      CHAMBER_CHECK(disks().trouble(node, trouble).context(node));
+      CHAMBER_CHECK(disks().trouble(node, disk_).context(node));
     }
     return {};
   }
@@ -36,7 +54,7 @@ class DiskFault final : public Fault {
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
     for (const std::string& node : request_.targets) {
-      if (request_.disk.leaves) CHAMBER_CHECK(write_until_full(node));
+      if (disk_.leaves) CHAMBER_CHECK(write_until_full(node));
       const Wait wait{.what = fmt::format("the disk fault on {} to affect a call", node),
                       .deadline = Deadline::in(std::min<Duration>(kProof, request_.time_to_live)),
                       .stop = stop,
@@ -84,41 +102,93 @@ class DiskFault final : public Fault {
   [[nodiscard]] Disks& disks() const { return *substrate_.disks(); }
 
   [[nodiscard]] std::string what_was_met(const DiskTroubleSeen& seen) const {
-    if (request_.kind == "fill_disk") {
+    if (request_.name == "fill_disk") {
       return seen.no_room == 0 ? "" : fmt::format("{} writes found no room (ENOSPC)", seen.no_room);
     }
-    if (request_.disk.damages > 0) {
+    if (disk_.damages > 0) {
       return seen.damaged == 0 ? "" : fmt::format("{} pages came back damaged", seen.damaged);
     }
-    if (request_.kind == "fail_disk") return seen.failed == 0 ? "" : fmt::format("{} calls failed (EIO)", seen.failed);
-    if (request_.disk.hangs) return seen.waiting == 0 ? "" : fmt::format("{} calls wait", seen.waiting);
+    if (request_.name == "fail_disk") return seen.failed == 0 ? "" : fmt::format("{} calls failed (EIO)", seen.failed);
+    if (disk_.hangs) return seen.waiting == 0 ? "" : fmt::format("{} calls wait", seen.waiting);
     return seen.waited == 0 ? "" : fmt::format("{} calls had to wait", seen.waited);
   }
 
   Result<void> write_until_full(const std::string& node) {
-    const std::uint64_t bytes = request_.disk.leaves.value_or(0) + (std::uint64_t{1} << 20U);
+    const std::uint64_t bytes = disk_.leaves.value_or(0) + (std::uint64_t{1} << 20U);
     if (!CHAMBER_TRY(disks().has_room(node, bytes, Deadline::in(kProof)))) return {};
     return fail(ErrorKind::kSystem, "{} has room for {} bytes", node, bytes);
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
   std::vector<std::vector<std::string>> ran_before_;
+  DiskTrouble disk_ = disk_trouble(request_);
   std::uint64_t damaged_ = 0;
   std::uint64_t left_ = 0;
 };
 
 }  // namespace
 
-bool is_disk_fault(std::string_view kind) {
-  return std::ranges::find(kKinds, kind) != kKinds.end();
-}
-
-Result<std::unique_ptr<Fault>> make_disk_fault(const FaultRequest& request, Substrate& substrate) {
-  if (substrate.disks() == nullptr) {
-    return fail(ErrorKind::kHarness, "substrate {} cannot inject disk faults", substrate.name());
-  }
-  return std::make_unique<DiskFault>(request, substrate);
+std::vector<ActionDefinition> disk_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec leaves = {.name = "leaves",
+                                      .type = spec::ParameterType::kByteSize,
+                                      .doc = "The free space that remains.",
+                                      .fallback = document::ByteSize{0},
+                                      .bounds = document::Bounds<std::int64_t>{0, 1 << 28}};
+  const spec::ParameterSpec calls = {
+      .name = "calls",
+      .type = spec::ParameterType::kChoice,
+      .doc = "The affected calls. Data that was read earlier is still in the page cache.",
+      .fallback = std::string("all"),
+      .choices = {
+          {"all", "All three."}, {"reads", "Reads."}, {"writes", "Writes."}, {"syncs", "fsync and fdatasync."}}};
+  const spec::ParameterSpec longer = {
+      .name = "add",
+      .type = spec::ParameterType::kDuration,
+      .doc = "The added latency. By default the calls hang until the fault ends.",
+      .bounds = language::between(std::chrono::milliseconds(1), std::chrono::seconds(60))};
+  const spec::ParameterSpec failing = {
+      .name = "share",
+      .type = spec::ParameterType::kPercentage,
+      .doc = "The share of calls that fail, or of pages that are corrupted, chosen by the run's seed.",
+      .fallback = document::Percentage{100}};
+  const spec::ParameterSpec how = {
+      .name = "how",
+      .type = spec::ParameterType::kChoice,
+      .doc = "The kind of failure.",
+      .fallback = std::string("error"),
+      .choices = {{"error", "The calls fail with EIO."},
+                  {"damaged", "Reads return a page with one wrong byte until the page is rewritten."}}};
+  const auto make = on_substrate<DiskFault, &Substrate::disks>;
+  return {{{.name = "fill_disk",
+            .doc = "Full disk: writes to the node's data fail with ENOSPC.",
+            .parameters = {leaves},
+            .requirements = {{Capability::kDiskFaults, kOfSubject}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.occupies = "disk"}},
+           make,
+           RandomRanges{seconds(4), seconds(12), seconds(20), 0, 1}},
+          {{.name = "stall_disk",
+            .doc = "Slow disk: calls to the node's data disk hang or take longer.",
+            .parameters = {calls, longer},
+            .requirements = {{Capability::kDiskFaults, kOfSubject}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.occupies = "disk"}},
+           make,
+           RandomRanges{
+               seconds(3), seconds(10), seconds(20), 0, 1, {{.name = "calls", .choices = {"all", "writes", "syncs"}}}}},
+          {{.name = "fail_disk",
+            .doc = "Disk errors: calls to the node's data disk fail, or return corrupted pages.",
+            .parameters = {calls, failing, how},
+            .requirements = {{Capability::kDiskFaults, kOfSubject}},
+            .why_no_findings = why_no_page_is_repaired,
+            .effects = {.occupies = "disk"}},
+           make,
+           RandomRanges{seconds(3),
+                        seconds(8),
+                        seconds(30),
+                        0,
+                        1,
+                        {{"share", "%", 5, 50}, {.name = "calls", .choices = {"writes", "syncs"}}}}}};
 }
 
 }  // namespace chamber

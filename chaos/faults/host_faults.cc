@@ -1,7 +1,6 @@
-#include "chaos/faults/host_faults.h"
-
 #include <algorithm>
 
+#include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 
@@ -14,14 +13,10 @@ constexpr Duration kBites = std::chrono::seconds(10);
 constexpr Duration kReturn = std::chrono::seconds(120);
 
 // Of the Kubernetes nodes that the targets are on, when it starts.
-class HostFault : public Fault {
+class HostFault : public NodeFault {
  public:
-  HostFault(FaultRequest request, Substrate& substrate)
-      : request_(std::move(request)), substrate_(substrate), pods_(*substrate.pods()), hosts_(*substrate.hosts()) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  HostFault(ActionRequest request, Substrate& substrate)
+      : NodeFault(std::move(request), substrate), pods_(*substrate.pods()), hosts_(*substrate.hosts()) {}
 
   Result<void> apply() override {
     CHAMBER_CHECK(choose());
@@ -74,7 +69,6 @@ class HostFault : public Fault {
   [[nodiscard]] virtual bool is_hurt(const HostReading& reading) const = 0;
 
   [[nodiscard]] const std::vector<Host>& hurt_hosts() const { return hurt_; }
-  [[nodiscard]] Substrate& substrate() const { return substrate_; }
   [[nodiscard]] Pods& pods() const { return pods_; }
   [[nodiscard]] Hosts& hosts() const { return hosts_; }
 
@@ -94,8 +88,6 @@ class HostFault : public Fault {
     return {};
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
   Pods& pods_;
   Hosts& hosts_;
   std::vector<Host> hurt_;
@@ -140,7 +132,7 @@ class StopNode final : public HostFault {
     for (const Host& host : hurt_hosts()) {
       for (std::size_t i = 0; i < host.nodes.size(); ++i) {
         Result<void> started = pods().await_containers(host.nodes[i], deadline);
-        if (started) started = start_again(substrate(), host.nodes[i], host.ran[i]);
+        if (started) started = start_again(substrate_, host.nodes[i], host.ran[i]);
         if (outcome) outcome = std::move(started);
       }
     }
@@ -164,10 +156,25 @@ class StopNode final : public HostFault {
 
 }  // namespace
 
-std::unique_ptr<Fault> make_host_fault(const FaultRequest& request, Substrate& substrate) {
-  if (request.kind == "pause_node") return std::make_unique<PauseNode>(request, substrate);
-  if (request.kind == "stop_node") return std::make_unique<StopNode>(request, substrate);
-  return nullptr;
+std::vector<ActionDefinition> host_faults() {
+  return {
+      {{.name = "pause_node",
+        .doc = "Freezes every process of the target's Kubernetes node and of its pods.",
+        .takes_kubernetes_node = true,
+        .requirements = {{Capability::kPods}},
+        .stops_service = true,
+        .why_no_findings = language::never_has_findings,
+        .effects = {.freezes = true, .silences = true, .occupies = "Kubernetes node"}},
+       on_substrate<PauseNode, &Substrate::pods, &Substrate::hosts>},
+      {{.name = "stop_node",
+        .doc = "Kills every process of the target's Kubernetes node at once. The node is started again when the fault "
+               "ends.",
+        .takes_kubernetes_node = true,
+        .requirements = {{Capability::kPods}},
+        .stops_service = true,
+        .why_no_findings = language::never_has_findings,
+        .effects = {.ends_processes = true, .silences = true, .occupies = "Kubernetes node"}},
+       on_substrate<StopNode, &Substrate::pods, &Substrate::hosts>}};
 }
 
 }  // namespace chamber

@@ -100,22 +100,23 @@ TEST_F(HostLinkTest, AKubernetesNodeIsCutFromAllOthersAndItsPodsFromTheirs) {
 
 TEST_F(HostLinkTest, TheOtherSideAndTheDirectionCanBeNamed) {
   const auto cut = [this](const std::string& direction) {
-    auto fault = make_fault(
-        {.kind = "partition_node", .targets = {"vault-0"}, .others = {"vault-1"}, .direction = direction}, substrate_);
+    auto fault = try_make({.name = "partition_node",
+                           .targets = {"vault-0"},
+                           .values = {{"direction", direction}},
+                           .others = {"vault-1"}});
     EXPECT_TRUE(fault && (*fault)->apply() && (*fault)->prove({}) && (*fault)->undo());
     return links_.ends_of_last();
   };
   EXPECT_EQ(cut("in"), FakeLinks::Ends({"host-2"}, {"host"}));
   EXPECT_EQ(cut("out"), FakeLinks::Ends({"host"}, {"host-2"}));
   substrate_.fake_pods().spread = false;
-  const auto same = make_fault({.kind = "partition_node", .targets = {"vault-0"}, .others = {"vault-1"}}, substrate_);
+  const auto same = try_make({.name = "partition_node", .targets = {"vault-0"}, .others = {"vault-1"}});
   EXPECT_THAT((*same)->apply().error().message(), HasSubstr("no other Kubernetes node on the other side"));
-  const auto nonsense = make_fault({.kind = "loss_node", .targets = {"vault-0"}, .direction = "up"}, substrate_);
-  EXPECT_EQ(nonsense.error().kind(), ErrorKind::kInput);
+  EXPECT_EQ(make("loss_node", {{"share", 0.0}})->apply().error().kind(), ErrorKind::kInput);
 }
 
 TEST_F(HostLinkTest, PacketsBetweenKubernetesNodesAreLost) {
-  const auto fault = make("loss_node", {.loss = 0.3}, "in");
+  const auto fault = make("loss_node", {{"share", 0.3}, {"direction", "in"}});
   ASSERT_TRUE(fault->apply());
   const auto proof = fault->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
@@ -125,7 +126,7 @@ TEST_F(HostLinkTest, PacketsBetweenKubernetesNodesAreLost) {
 
 TEST_F(HostLinkTest, ACutThatIsNoneIsNotProven) {
   links_.effective = false;
-  for (const auto& [kind, link] : {std::pair("partition_node", LinkRule{}), {"loss_node", {.loss = 0.3}}}) {
+  for (const auto& [kind, link] : {std::pair("partition_node", Values{}), {"loss_node", {{"share", 0.3}}}}) {
     const auto fault = make(kind, link);
     EXPECT_FALSE(fault->prove({})) << kind << " was not done";
     ASSERT_TRUE(fault->apply());

@@ -1,9 +1,8 @@
-#include "chaos/faults/host_link_faults.h"
-
 #include <algorithm>
 #include <utility>
 
 #include "chaos/faults/link_faults.h"
+#include "chaos/faults/node_fault.h"
 #include "harness/base/eventually.h"
 
 namespace chamber {
@@ -18,20 +17,17 @@ constexpr Duration kCut = milliseconds(250);
 constexpr Duration kTry = milliseconds(50);
 
 // Between the Kubernetes nodes that the targets are on and the others, when it starts.
-class HostLinkFault final : public Fault {
+class HostLinkFault final : public NodeFault {
  public:
-  HostLinkFault(FaultRequest request, Substrate& substrate)
-      : request_(std::move(request)), substrate_(substrate), hosts_(*substrate.hosts()), links_(hosts_.links()) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}{}", request_.kind, fmt::join(request_.targets, ", "), in_direction(request_.direction));
-  }
+  HostLinkFault(ActionRequest request, Substrate& substrate)
+      : NodeFault(std::move(request), substrate), hosts_(*substrate.hosts()), links_(hosts_.links()) {}
 
   Result<void> apply() override {
+    link_ = CHAMBER_TRY(link_rule(request_));
     CHAMBER_CHECK(choose());
     Result<void> outcome;
-    if (request_.direction != "in") outcome = cut(targets_, others_);
-    if (outcome && request_.direction != "out") outcome = cut(others_, targets_);
+    if (direction() != "in") outcome = cut(targets_, others_);
+    if (outcome && direction() != "out") outcome = cut(others_, targets_);
     if (outcome) return {};
     // Half a fault is none.
     if (const auto undone = undo(); !undone) outcome = std::move(outcome).context(undone.error().message());
@@ -51,7 +47,7 @@ class HostLinkFault final : public Fault {
       const std::vector<std::string> nodes = CHAMBER_TRY(hosts_.nodes_on(host));
       proof += fmt::format("; {} has {}", host, fmt::join(nodes, ", "));
     }
-    if (!request_.link.drop) return proof;
+    if (!link_.drop) return proof;
     for (const PodWay& way : pod_ways_) {
       const auto tried = substrate_.links()->connect_time(way.from, way.to, way.port, Deadline::in(kCut));
       if (tried) return fail(ErrorKind::kSystem, "{} still reaches port {} of {}", way.from, way.port, way.to);
@@ -97,8 +93,8 @@ class HostLinkFault final : public Fault {
     }
     for (const std::string& target : targets_) {
       for (const std::string& other : others_) {
-        if (request_.direction != "in") CHAMBER_CHECK(choose_way(target, other));
-        if (request_.direction != "out") CHAMBER_CHECK(choose_way(other, target));
+        if (direction() != "in") CHAMBER_CHECK(choose_way(target, other));
+        if (direction() != "out") CHAMBER_CHECK(choose_way(other, target));
       }
     }
     return {};
@@ -119,7 +115,7 @@ class HostLinkFault final : public Fault {
       return fail(ErrorKind::kSystem, "{} did not reach {} before either: {}", from, to, open.error().message());
     }
     ways_.push_back({from, to, links_.counters(from, to).dropped});
-    if (request_.link.drop) CHAMBER_CHECK(choose_pods(from, to));
+    if (link_.drop) CHAMBER_CHECK(choose_pods(from, to));
     return {};
   }
 
@@ -142,13 +138,13 @@ class HostLinkFault final : public Fault {
   }
 
   Result<void> cut(const std::vector<std::string>& from, const std::vector<std::string>& to) {
-    ids_.push_back(CHAMBER_TRY(links_.apply(from, to, request_.link, request_.time_to_live)));
+    ids_.push_back(CHAMBER_TRY(links_.apply(from, to, link_, request_.time_to_live)));
     return {};
   }
 
   Result<std::uint64_t> lost_on(const Way& way, const std::stop_token& stop) {
-    const bool all = request_.link.drop;
-    const int tries = all ? 1 : tries_to_lose_one(request_.link.loss);
+    const bool all = link_.drop;
+    const int tries = all ? 1 : tries_to_lose_one(link_.loss);
     for (int i = 0; i < tries && !stop.stop_requested(); ++i) {
       const bool through = links_.connect_time(way.from, way.to, hosts_.port(), Deadline::in(all ? kCut : kTry)).ok();
       if (all && through) return fail(ErrorKind::kSystem, "{} still reaches {}", way.from, way.to);
@@ -162,10 +158,9 @@ class HostLinkFault final : public Fault {
     return std::find(items.begin(), items.end(), item) != items.end();
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
   Hosts& hosts_;
   Links& links_;
+  LinkRule link_;
   std::vector<std::string> targets_;  // Kubernetes nodes, and the others
   std::vector<std::string> others_;
   std::vector<Way> ways_;
@@ -175,17 +170,32 @@ class HostLinkFault final : public Fault {
 
 }  // namespace
 
-Result<std::unique_ptr<Fault>> make_host_link_fault(const FaultRequest& request, Substrate& substrate) {
-  FaultRequest full = request;
-  if (full.kind == "partition_node") {
-    full.link = LinkRule{.drop = true};
-  } else if (full.kind != "loss_node") {
-    return std::unique_ptr<Fault>();
-  } else if (full.link.loss <= 0) {
-    return fail(ErrorKind::kInput, "loss_node: share must be more than 0%");
-  }
-  CHAMBER_CHECK(check_direction(full.direction));
-  return std::make_unique<HostLinkFault>(std::move(full), substrate);
+std::vector<ActionDefinition> host_link_faults() {
+  const spec::ParameterSpec to = {
+      .name = "to",
+      .type = spec::ParameterType::kTarget,
+      .doc =
+          "The target whose Kubernetes nodes are at the other end. The default is all other "
+          "nodes, including the control plane."};
+  return {
+      {{.name = "partition_node",
+        .doc = "Partitions the target's Kubernetes node from the others. Only the load still reaches its pods.",
+        .parameters = {to, link_direction()},
+        .takes_kubernetes_node = true,
+        .requirements = {{Capability::kPods}},
+        .stops_service = true,
+        .why_no_findings = language::never_has_findings,
+        .effects = {.silences = true, .on_links = true}},
+       on_substrate<HostLinkFault, &Substrate::pods, &Substrate::hosts>},
+      {{.name = "loss_node",
+        .doc = "Drops a share of the packets between the target's Kubernetes node and the others, except those of the "
+               "load.",
+        .parameters = {lost_share(), to, link_direction()},
+        .takes_kubernetes_node = true,
+        .requirements = {{Capability::kPods}},
+        .why_no_findings = language::never_has_findings,
+        .effects = {.on_links = true}},
+       on_substrate<HostLinkFault, &Substrate::pods, &Substrate::hosts>}};
 }
 
 }  // namespace chamber

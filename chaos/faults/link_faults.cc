@@ -22,27 +22,25 @@ struct Probe {
   std::uint16_t port;
 };
 
-class LinkHarm : public Fault {
+class LinkHarm : public NodeFault {
  public:
-  LinkHarm(FaultRequest request, Substrate& substrate, std::vector<Probe> probes, bool with_api_server)
-      : request_(std::move(request)),
+  LinkHarm(ActionRequest request, Substrate& substrate, const LinkRule& link, std::vector<Probe> probes,
+           bool with_api_server)
+      : NodeFault(std::move(request), substrate),
+        link_(link),
         links_(*substrate.links()),
         probes_(std::move(probes)),
         with_api_server_(with_api_server) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}{}", request_.kind, fmt::join(request_.targets, ", "), in_direction(request_.direction));
-  }
 
   Result<void> apply() override {
     CHAMBER_CHECK(measure_before());
     std::vector<std::string> others = request_.others;
     if (with_api_server_) others.emplace_back(kApiServerEnd);
-    if (request_.direction != "in") {
-      ids_.push_back(CHAMBER_TRY(links_.apply(request_.targets, others, request_.link, request_.time_to_live)));
+    if (direction() != "in") {
+      ids_.push_back(CHAMBER_TRY(links_.apply(request_.targets, others, link_, request_.time_to_live)));
     }
-    if (request_.direction != "out") {
-      ids_.push_back(CHAMBER_TRY(links_.apply(others, request_.targets, request_.link, request_.time_to_live)));
+    if (direction() != "out") {
+      ids_.push_back(CHAMBER_TRY(links_.apply(others, request_.targets, link_, request_.time_to_live)));
     }
     return {};
   }
@@ -54,7 +52,6 @@ class LinkHarm : public Fault {
 
  protected:
   virtual Result<void> measure_before() = 0;
-  [[nodiscard]] const FaultRequest& request() const { return request_; }
   [[nodiscard]] const std::vector<Probe>& probes() const { return probes_; }
   [[nodiscard]] LinkCounters counters(const std::string& from, const std::string& to) const {
     return links_.counters(from, to);
@@ -63,8 +60,9 @@ class LinkHarm : public Fault {
     return links_.connect_time(probe.from, probe.to, probe.port, Deadline::in(longest));
   }
 
+  LinkRule link_;
+
  private:
-  FaultRequest request_;
   Links& links_;
   std::vector<Probe> probes_;
   bool with_api_server_;
@@ -110,9 +108,8 @@ class Delay final : public LinkHarm {
   using LinkHarm::LinkHarm;
 
   Result<std::string> prove(const std::stop_token&) override {
-    const LinkRule& link = request().link;
-    const int ways = request().direction == "both" ? 2 : 1;
-    const Duration least = std::max(Duration::zero(), link.delay - link.jitter) * ways;
+    const int ways = direction() == "both" ? 2 : 1;
+    const Duration least = std::max(Duration::zero(), link_.delay - link_.jitter) * ways;
     const Duration took = CHAMBER_TRY(shortest(probe_, least * 3 + std::chrono::seconds(1)));
     // A connection's round trip crosses the link once each way, so nothing is faster than the delay. How much slower it
     // became says less: what it took before has the machine's noise in it.
@@ -152,7 +149,7 @@ class Loss final : public LinkHarm {
   using LinkHarm::LinkHarm;
 
   Result<std::string> prove(const std::stop_token& stop) override {
-    const int tries = tries_to_lose_one(request().link.loss);
+    const int tries = tries_to_lose_one(link_.loss);
     for (int i = 0; i < tries && !stop.stop_requested(); ++i) {
       // Whether it got through does not matter; the link's own counter says what was dropped on the way.
       static_cast<void>(try_way(probe_, milliseconds(50)).ok());
@@ -212,8 +209,8 @@ class Thin final : public LinkHarm {
 
   [[nodiscard]] LinkCounters sum() const {
     LinkCounters sum;
-    for (const std::string& target : request().targets) {
-      for (const std::string& other : request().others) {
+    for (const std::string& target : request_.targets) {
+      for (const std::string& other : request_.others) {
         for (const LinkCounters& way : {counters(target, other), counters(other, target)}) {
           sum.delayed += way.delayed;
           sum.dropped += way.dropped;
@@ -226,7 +223,7 @@ class Thin final : public LinkHarm {
   LinkCounters before_;
 };
 
-std::vector<Probe> probes_between(const FaultRequest& request, const Substrate& substrate) {
+std::vector<Probe> probes_between(const ActionRequest& request, const Substrate& substrate) {
   std::vector<Probe> probes;
   const auto add = [&](const std::vector<std::string>& from, const std::vector<std::string>& to) {
     for (const NodeSpec& spec : substrate.nodes()) {
@@ -239,11 +236,10 @@ std::vector<Probe> probes_between(const FaultRequest& request, const Substrate& 
   return probes;
 }
 
-}  // namespace
-
-Result<std::unique_ptr<Fault>> make_link_fault(const FaultRequest& request, Substrate& substrate) {
-  FaultRequest full = request;
-  CHAMBER_CHECK(check_direction(full.direction));
+template <typename T>
+MadeAction on_links(ActionRequest full, Platform& platform) {
+  Substrate& substrate = platform.substrate();
+  CHAMBER_CHECK(require_part(substrate.links(), full, substrate).context(substrate.why_no_links()));
   bool with_api_server = false;
   if (full.others.empty()) {
     for (const NodeSpec& spec : substrate.nodes()) {
@@ -254,37 +250,100 @@ Result<std::unique_ptr<Fault>> make_link_fault(const FaultRequest& request, Subs
       }
     }
   }
-  if (full.others.empty()) return fail(ErrorKind::kInput, "{}: there is no node on the other side", full.kind);
+  if (full.others.empty()) return fail(ErrorKind::kInput, "{}: there is no node on the other side", full.name);
   for (const std::string& target : full.targets) {
-    if (contains(full.others, target)) return fail(ErrorKind::kInput, "{}: {} is on both sides", full.kind, target);
+    if (contains(full.others, target)) return fail(ErrorKind::kInput, "{}: {} is on both sides", full.name, target);
   }
-  std::vector<Probe> probes = probes_between(full, substrate);
-  std::unique_ptr<Fault> fault;
-  if (full.kind == "partition") {
-    full.link = LinkRule{.drop = true};
-    fault = std::make_unique<Partition>(full, substrate, std::move(probes), with_api_server);
-  } else if (full.kind == "delay") {
-    if (full.link.delay <= Duration::zero()) return fail(ErrorKind::kInput, "delay: add must be longer than 0s");
-    fault = std::make_unique<Delay>(full, substrate, std::move(probes), with_api_server);
-  } else if (full.kind == "loss") {
-    if (full.link.loss <= 0) return fail(ErrorKind::kInput, "loss: share must be more than 0%");
-    fault = std::make_unique<Loss>(full, substrate, std::move(probes), with_api_server);
-  } else if (full.kind == "thin") {
-    if (full.link.rate_bits_per_second == 0) return fail(ErrorKind::kInput, "thin: per_second must be more than 0");
-    fault = std::make_unique<Thin>(full, substrate, std::move(probes), with_api_server);
-  } else {
-    return fail(ErrorKind::kInput, "there is no link fault '{}'", full.kind);
-  }
-  return fault;
+  const LinkRule link = CHAMBER_TRY(link_rule(full));
+  return std::make_unique<T>(full, substrate, link, probes_between(full, substrate), with_api_server);
 }
 
-Result<void> check_direction(const std::string& direction) {
-  if (direction == "both" || direction == "in" || direction == "out") return {};
-  return fail(ErrorKind::kInput, "there is no direction '{}'; use both, in or out", direction);
+}  // namespace
+
+spec::ParameterSpec link_direction() {
+  return {.name = "direction",
+          .type = spec::ParameterType::kChoice,
+          .doc = "Which packets.",
+          .fallback = std::string("both"),
+          .choices = {{"both", "To and from the target."},
+                      {"out", "Packets that the target sends."},
+                      {"in", "Packets that are sent to the target."}}};
 }
 
-std::string in_direction(const std::string& direction) {
-  return direction == "both" ? "" : " (" + direction + ")";
+spec::ParameterSpec lost_share() {
+  return {
+      .name = "share",
+      .type = spec::ParameterType::kPercentage,
+      .doc = "The share of packets that are dropped. On local the run's seed chooses them, on kind the kernel does.",
+      .required = true};
+}
+
+Result<LinkRule> link_rule(const ActionRequest& request) {
+  if (request.get_or("share", 1.0) <= 0) return fail(ErrorKind::kInput, "{}: share must be more than 0%", request.name);
+  LinkRule link;
+  link.delay = request.get_or("add", Duration::zero());
+  link.jitter = request.get_or("jitter", Duration::zero());
+  link.loss = request.get_or("share", 0.0);
+  link.rate_bits_per_second = static_cast<std::uint64_t>(request.get_or<std::int64_t>("per_second", 0)) * 8;
+  link.drop = link.delay == Duration::zero() && link.loss == 0 && link.rate_bits_per_second == 0;
+  return link;
+}
+
+std::vector<ActionDefinition> link_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec to = {.name = "to",
+                                  .type = spec::ParameterType::kTarget,
+                                  .doc = "The other end of the links. The default is every other node of the cell."};
+  const spec::ParameterSpec add = {.name = "add",
+                                   .type = spec::ParameterType::kDuration,
+                                   .doc = "The latency that is added to each packet.",
+                                   .required = true,
+                                   .bounds = language::between(std::chrono::milliseconds(1), std::chrono::seconds(60))};
+  const spec::ParameterSpec jitter = {
+      .name = "jitter",
+      .type = spec::ParameterType::kDuration,
+      .doc = "The maximum random deviation from that latency, chosen by the run's seed.",
+      .fallback = Duration(0),
+      .bounds = language::between(Duration(0), std::chrono::seconds(60))};
+  const spec::ParameterSpec per_second = {.name = "per_second",
+                                          .type = spec::ParameterType::kByteSize,
+                                          .doc = "The bandwidth in each direction, such as 2MiB.",
+                                          .required = true,
+                                          .bounds = document::Bounds<std::int64_t>{1024, 1 << 30}};
+  const spec::ParameterSpec direction = link_direction();
+  const RandomParameter any_way{.name = "direction", .choices = {"both", "in", "out"}};
+  return {{{.name = "partition",
+            .doc = "Network partition: no packet passes between the target and the others.",
+            .parameters = {to, direction},
+            .stops_service = true,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.silences = true, .on_links = true},
+            .verb = "partitioned"},
+           on_links<Partition>,
+           RandomRanges{seconds(4), seconds(12), seconds(15), 0, 3, {any_way}}},
+          {{.name = "delay",
+            .doc = "Network latency: packets are delayed.",
+            .parameters = {add, jitter, to, direction},
+            .requirements = {{Capability::kPacketDelay}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.on_links = true},
+            .verb = "delayed the traffic of"},
+           on_links<Delay>,
+           RandomRanges{seconds(5), seconds(15), seconds(5), 2, 1, {{"add", "ms", 10, 80}, {"jitter", "ms", 0, 9}}}},
+          {{.name = "loss",
+            .doc = "Packet loss: a share of the packets is dropped.",
+            .parameters = {lost_share(), to, direction},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.on_links = true}},
+           on_links<Loss>,
+           RandomRanges{seconds(5), seconds(15), seconds(5), 1, 1, {{"share", "%", 5, 25}, any_way}}},
+          {{.name = "thin",
+            .doc = "Bandwidth limit: only so many bytes per second pass.",
+            .parameters = {per_second, to, direction},
+            .requirements = {{Capability::kPacketDelay}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.on_links = true}},
+           on_links<Thin>}};
 }
 
 int tries_to_lose_one(double share) {

@@ -1,11 +1,10 @@
-#include "chaos/faults/memory_fault.h"
-
 #include <algorithm>
 #include <map>
 #include <set>
 #include <thread>
 #include <vector>
 
+#include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
@@ -17,13 +16,9 @@ constexpr Duration kTaking = std::chrono::seconds(10);
 constexpr std::uint64_t kMuch = std::uint64_t{32} << 20U;  // beside what is left, at first
 constexpr std::uint64_t kMost = std::uint64_t{2} << 30U;
 
-class MemoryFault final : public Fault {
+class MemoryFault final : public NodeFault {
  public:
-  MemoryFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  using NodeFault::NodeFault;
 
   Result<void> apply() override {
     until_ = now() + request_.time_to_live;
@@ -47,7 +42,7 @@ class MemoryFault final : public Fault {
                       .stop = stop,
                       .pause_longest = std::chrono::milliseconds(50)};
       CHAMBER_CHECK(eventually(wait, [&]() -> Result<void> {
-        CHAMBER_CHECK(take(node, request_.memory.leaves + much));
+        CHAMBER_CHECK(take(node, leaves_ + much));
         much = std::min(2 * much, kMost);
         gone = gone_from(node);
         const std::uint64_t ended = CHAMBER_TRY(memories().ended(node));
@@ -84,15 +79,13 @@ class MemoryFault final : public Fault {
 
   [[nodiscard]] Memories& memories() const { return *substrate_.memories(); }
 
-  Result<void> limit(const std::string& node) {
-    return memories().limit(node, request_.memory.leaves, request_.memory.program, until_ - now());
-  }
+  Result<void> limit(const std::string& node) { return memories().limit(node, leaves_, program(), until_ - now()); }
 
   void go_on(const std::stop_token& stop) {
     while (sleep_until(now() + std::chrono::milliseconds(200), stop)) {
       for (const std::string& node : request_.targets) {
         Result<void> taken = limit(node);
-        if (taken) taken = take(node, request_.memory.leaves + kMuch);
+        if (taken) taken = take(node, leaves_ + kMuch);
         if (!taken) log::warn("{}: {}", describe(), taken.error().message());
       }
     }
@@ -117,20 +110,34 @@ class MemoryFault final : public Fault {
     return programs;
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
   std::map<std::string, Before> before_;
+  std::uint64_t leaves_ = static_cast<std::uint64_t>(request_.get_or<std::int64_t>("leaves", 0));
   Instant until_;
   std::jthread taking_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Fault>> make_memory_fault(const FaultRequest& request, Substrate& substrate) {
-  if (substrate.memories() == nullptr) {
-    return fail(ErrorKind::kHarness, "the memory of the nodes of {} can't be limited", substrate.name());
-  }
-  return std::make_unique<MemoryFault>(request, substrate);
+std::vector<ActionDefinition> memory_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec room = {.name = "leaves",
+                                    .type = spec::ParameterType::kByteSize,
+                                    .doc = "The memory that the node can still allocate.",
+                                    .fallback = document::ByteSize{1 << 20},
+                                    .bounds = document::Bounds<std::int64_t>{0, 1 << 30}};
+  const spec::ParameterSpec first = {
+      .name = "program",
+      .doc = "The program that the kernel kills first, such as postgres or patroni. The default is the largest."};
+  return {
+      {{.name = "limit_memory",
+        .doc =
+            "Out of memory (OOM): the kernel kills the node's processes. They are started again when the fault ends.",
+        .parameters = {room, first},
+        .requirements = {{Capability::kMemoryLimits}},
+        .why_no_findings = language::never_has_findings,
+        .effects = {.occupies = "memory"}},
+       on_substrate<MemoryFault, &Substrate::memories>,
+       RandomRanges{seconds(4), seconds(10), seconds(25), 0, 1}}};
 }
 
 }  // namespace chamber

@@ -1,5 +1,3 @@
-#include "chaos/faults/memory_fault.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -11,18 +9,10 @@ namespace {
 
 using testing::HasSubstr;
 
-class MemoryFaultTest : public FaultTest {
- protected:
-  std::unique_ptr<Fault> limited() {
-    auto made = make_fault(
-        {.kind = kLimitMemory, .targets = {"vault-0"}, .time_to_live = std::chrono::milliseconds(300)}, substrate_);
-    EXPECT_TRUE(made) << made.error().message();
-    return std::move(*made);
-  }
-};
+using MemoryFaultTest = FaultTest;
 
 TEST_F(MemoryFaultTest, TellsWhomTheKernelEndedAndStartsItAgain) {
-  const auto fault = limited();
+  const auto fault = make("limit_memory");
   ASSERT_TRUE(fault->apply());
   ASSERT_TRUE(substrate_.processes().signal_all("vault-0", SIGKILL));
   const auto proof = fault->prove({});
@@ -34,14 +24,14 @@ TEST_F(MemoryFaultTest, TellsWhomTheKernelEndedAndStartsItAgain) {
 }
 
 TEST_F(MemoryFaultTest, IsNotProvenWhileAllThatRanRunOn) {
-  const auto fault = limited();
+  const auto fault = make("limit_memory");
   ASSERT_TRUE(fault->apply());
   EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("none that ran before"));
 }
 
 TEST_F(MemoryFaultTest, IsNotProvenByWhatDiedOtherwise) {
   substrate_.fake_memories.effective = false;
-  const auto fault = limited();
+  const auto fault = make("limit_memory");
   ASSERT_TRUE(fault->apply());
   ASSERT_TRUE(substrate_.processes().signal_all("vault-0", SIGKILL));
   EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("it has ended 0"));

@@ -1,8 +1,7 @@
-#include "chaos/faults/name_fault.h"
-
 #include <algorithm>
 #include <functional>
 
+#include "chaos/faults/node_fault.h"
 #include "harness/base/side_by_side.h"
 
 namespace chamber {
@@ -11,18 +10,14 @@ namespace {
 // What a server takes for no answer: resolvers wait 5 s.
 constexpr Duration kPatience = std::chrono::seconds(2);
 
-class NameFault final : public Fault {
+class NameFault final : public NodeFault {
  public:
-  NameFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  using NodeFault::NodeFault;
 
   Result<void> apply() override {
     before_ = CHAMBER_TRY(look_up_everywhere());
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(substrate_.dns()->break_names(node, request_.names, request_.time_to_live));
+      CHAMBER_CHECK(substrate_.dns()->break_names(node, trouble(), request_.time_to_live));
     }
     return {};
   }
@@ -45,6 +40,12 @@ class NameFault final : public Fault {
   }
 
  private:
+  [[nodiscard]] NameTrouble trouble() const {
+    const auto how = request_.get_or<std::string>("how", "");
+    if (how == "not_found") return NameTrouble::kNotFound;
+    return how == "old_address" ? NameTrouble::kOldAddress : NameTrouble::kNoAnswer;
+  }
+
   // A node of the same component, where there is one: those that must find each other.
   [[nodiscard]] std::string other_than(const std::string& node) const {
     const auto& nodes = substrate_.nodes();
@@ -80,17 +81,33 @@ class NameFault final : public Fault {
     return address->empty() ? "is not found" : "is " + *address;
   }
 
-  FaultRequest request_;
-  Substrate& substrate_;
   std::vector<std::string> before_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Fault>> make_name_fault(const FaultRequest& request, Substrate& substrate) {
-  if (substrate.dns() == nullptr)
-    return fail(ErrorKind::kHarness, "substrate {} cannot inject DNS failures", substrate.name());
-  return std::make_unique<NameFault>(request, substrate);
+std::vector<ActionDefinition> name_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec names = {.name = "how",
+                                     .type = spec::ParameterType::kChoice,
+                                     .doc = "The kind of DNS failure.",
+                                     .fallback = std::string("no_answer"),
+                                     .choices = {{"no_answer", "DNS queries time out."},
+                                                 {"not_found", "The names do not exist."},
+                                                 {"old_address", "The names resolve to a stale address."}}};
+  return {{{.name = "break_names",
+            .doc = "DNS failure: the node cannot resolve the names of other nodes.",
+            .parameters = {names},
+            .requirements = {{Capability::kDnsFaults, kOfSubject}},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.occupies = "DNS"}},
+           on_substrate<NameFault, &Substrate::dns>,
+           RandomRanges{seconds(4),
+                        seconds(12),
+                        seconds(15),
+                        0,
+                        1,
+                        {{.name = "how", .choices = {"no_answer", "not_found", "old_address"}}}}}};
 }
 
 }  // namespace chamber

@@ -1,5 +1,3 @@
-#include "chaos/faults/name_fault.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -10,20 +8,13 @@ namespace {
 
 using testing::HasSubstr;
 
-class NameFaultTest : public FaultTest {
- protected:
-  std::unique_ptr<Fault> broken(NameTrouble how) {
-    auto made = make_fault({.kind = kBreakNames, .targets = {"vault-0"}, .names = how}, substrate_);
-    EXPECT_TRUE(made) << made.error().message();
-    return std::move(*made);
-  }
-};
+using NameFaultTest = FaultTest;
 
 TEST_F(NameFaultTest, IsSeenByALookUpAndEnds) {
-  for (const auto& [how, seen] : {std::pair(NameTrouble::kNotFound, "in vault-0 vault-1 is not found"),
-                                  {NameTrouble::kNoAnswer, "vault-1 has no answer"},
-                                  {NameTrouble::kOldAddress, "vault-1 is 198.19.0.9"}}) {
-    const auto fault = broken(how);
+  for (const auto& [how, seen] : {std::pair("not_found", "in vault-0 vault-1 is not found"),
+                                  {"no_answer", "vault-1 has no answer"},
+                                  {"old_address", "vault-1 is 198.19.0.9"}}) {
+    const auto fault = make("break_names", {{"how", how}});
     ASSERT_TRUE(fault->apply());
     const auto proof = fault->prove({});
     ASSERT_TRUE(proof) << proof.error().message();
@@ -35,7 +26,7 @@ TEST_F(NameFaultTest, IsSeenByALookUpAndEnds) {
 
 TEST_F(NameFaultTest, IsNotProvenWhereNamesAreFound) {
   substrate_.names_break = false;
-  const auto fault = broken(NameTrouble::kNotFound);
+  const auto fault = make("break_names");
   ASSERT_TRUE(fault->apply());
   EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("vault-1 still is 198.18.0.2"));
 }

@@ -1,11 +1,8 @@
-#include "chaos/faults/pod_faults.h"
-
 #include <algorithm>
 #include <map>
 #include <thread>
 
-#include "chaos/faults/host_faults.h"
-#include "chaos/faults/host_link_faults.h"
+#include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 
@@ -16,14 +13,10 @@ namespace {
 constexpr Duration kSuccessor = std::chrono::seconds(60);
 constexpr Duration kEvictAgain = std::chrono::seconds(1);
 
-class PodFault : public Fault {
+class PodFault : public NodeFault {
  public:
-  PodFault(FaultRequest request, Substrate& substrate)
-      : request_(std::move(request)), substrate_(substrate), pods_(*substrate.pods()) {}
-
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  PodFault(ActionRequest request, Substrate& substrate)
+      : NodeFault(std::move(request), substrate), pods_(*substrate.pods()) {}
 
   // Their successors are waited for and started: a pod that went has done its harm when another is in its place.
   Result<void> apply() override {
@@ -77,21 +70,17 @@ class PodFault : public Fault {
     Result<void> outcome;  // a pod that does not come must not keep the others down
     for (const Gone& pod : all_) {
       if (!pod.goes) continue;
-      Result<void> started = pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor), request().stop);
+      Result<void> started = pods_.await_successor(pod.node, pod.uid, Deadline::in(kSuccessor), request_.stop);
       if (started) started = start_again(substrate_, pod.node, pod.ran);
       if (outcome) outcome = std::move(started);
     }
     return as_start_failure(std::move(outcome));
   }
-  [[nodiscard]] const FaultRequest& request() const { return request_; }
-  [[nodiscard]] Substrate& substrate() const { return substrate_; }
   [[nodiscard]] std::vector<Gone>& all() { return all_; }
   [[nodiscard]] const std::vector<Gone>& all() const { return all_; }
   [[nodiscard]] Pods& pods() const { return pods_; }
 
  private:
-  FaultRequest request_;
-  Substrate& substrate_;
   Pods& pods_;
   std::vector<Gone> all_;
 };
@@ -136,9 +125,9 @@ class Cordon : public PodFault {
   using PodFault::PodFault;
 
   Result<void> apply() override {
-    host_ = CHAMBER_TRY(pods().host_of(request().targets.front()));
-    if (host_.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", request().targets.front());
-    CHAMBER_CHECK(hosts().cordon(host_, request().time_to_live));
+    host_ = CHAMBER_TRY(pods().host_of(request_.targets.front()));
+    if (host_.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", request_.targets.front());
+    CHAMBER_CHECK(hosts().cordon(host_, request_.time_to_live));
     return ask();
   }
 
@@ -155,7 +144,7 @@ class Cordon : public PodFault {
  protected:
   Result<void> ask() override { return {}; }
   [[nodiscard]] const std::string& host() const { return host_; }
-  [[nodiscard]] Hosts& hosts() const { return *substrate().hosts(); }
+  [[nodiscard]] Hosts& hosts() const { return *substrate_.hosts(); }
 
  private:
   std::string host_;
@@ -211,7 +200,7 @@ class Drain final : public Cordon {
 
  private:
   [[nodiscard]] std::string component_of(const std::string& node) const {
-    for (const NodeSpec& spec : substrate().nodes()) {
+    for (const NodeSpec& spec : substrate_.nodes()) {
       if (spec.name == node) return spec.component;
     }
     return "";
@@ -225,7 +214,7 @@ class Drain final : public Cordon {
     }
     for (Gone& pod : all()) pod.goes = CHAMBER_TRY(pods().evict(pod.node));
     for (const Gone& pod : all()) {
-      if (pod.goes) CHAMBER_CHECK(pods().await_gone(pod.node, pod.uid, Deadline::in(kSuccessor), request().stop));
+      if (pod.goes) CHAMBER_CHECK(pods().await_gone(pod.node, pod.uid, Deadline::in(kSuccessor), request_.stop));
     }
     return {};
   }
@@ -254,23 +243,37 @@ class Drain final : public Cordon {
 
 }  // namespace
 
-Result<std::unique_ptr<Fault>> make_pod_fault(const FaultRequest& request, Substrate& substrate) {
-  if (substrate.pods() == nullptr) {
-    return fail(ErrorKind::kHarness, "substrate {} can't do '{}': its nodes are not pods", substrate.name(),
-                request.kind);
-  }
-  if (request.kind == "delete_pod") return std::make_unique<DeletePod>(request, substrate);
-  if (request.kind == "evict_pod") return std::make_unique<EvictPod>(request, substrate);
-  if (substrate.hosts() == nullptr) {
-    return fail(ErrorKind::kHarness, "substrate {} can't do '{}': it leaves Kubernetes nodes alone", substrate.name(),
-                request.kind);
-  }
-  std::unique_ptr<Fault> fault = CHAMBER_TRY(make_host_link_fault(request, substrate));
-  if (!fault) fault = make_host_fault(request, substrate);
-  if (request.kind == "cordon") fault = std::make_unique<Cordon>(request, substrate);
-  if (request.kind == "drain") fault = std::make_unique<Drain>(request, substrate);
-  if (!fault) return fail(ErrorKind::kInput, "there is no fault of pods '{}'", request.kind);
-  return fault;
+std::vector<ActionDefinition> pod_faults() {
+  using std::chrono::seconds;
+  return {{{.name = "delete_pod",
+            .doc = "Deletes the pod. Kubernetes creates a new one with the same name.",
+            .lasting = language::Lasting::kNo,
+            .requirements = {{Capability::kPods}, {Capability::kStablePodNames, kOfSubject}},
+            .stops_service = true,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.ends_processes = true, .replaces_pod = true}},
+           on_substrate<DeletePod, &Substrate::pods>,
+           RandomRanges{seconds(0), seconds(0), seconds(45), 1, 2}},
+          {{.name = "evict_pod",
+            .doc = "Evicts the pods through the Eviction API, which their PodDisruptionBudget may refuse. Kubernetes "
+                   "replaces them.",
+            .lasting = language::Lasting::kNo,
+            .requirements = {{Capability::kPods}, {Capability::kStablePodNames, kOfSubject}},
+            .stops_service = true,
+            .effects = {.ends_processes = true, .replaces_pod = true}},
+           on_substrate<EvictPod, &Substrate::pods>},
+          {{.name = "cordon",
+            .doc = "Cordons the target's Kubernetes node, so that no pod is scheduled on it.",
+            .requirements = {{Capability::kPods}},
+            .why_no_findings = language::never_has_findings},
+           on_substrate<Cordon, &Substrate::pods, &Substrate::hosts>},
+          {{.name = "drain",
+            .doc = "Cordons the target's Kubernetes node and evicts its pods. An eviction that a PodDisruptionBudget "
+                   "refuses is repeated until the fault ends.",
+            .requirements = {{Capability::kPods}, {Capability::kStablePodNames}},
+            .stops_service = true,
+            .effects = {.replaces_pod = true}},
+           on_substrate<Drain, &Substrate::pods, &Substrate::hosts>}};
 }
 
 }  // namespace chamber

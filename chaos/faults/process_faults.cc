@@ -8,6 +8,7 @@
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
 #include "harness/cell/program_names.h"
+#include "harness/cell/target_list.h"
 
 namespace chamber {
 namespace {
@@ -21,17 +22,11 @@ const NodeSpec* find_node(const Substrate& substrate, const std::string& name) {
   return nullptr;
 }
 
-class ProcessFault : public Fault {
+class ProcessFault : public NodeFault {
  public:
-  ProcessFault(FaultRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
-  [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}", request_.kind, fmt::join(request_.targets, ", "));
-  }
+  using NodeFault::NodeFault;
 
  protected:
-  [[nodiscard]] const FaultRequest& request() const { return request_; }
-  [[nodiscard]] Substrate& substrate() const { return substrate_; }
-
   // A harm to a node on which nothing runs would prove itself without having hurt anything.
   Result<void> remember_running() {
     for (const std::string& node : request_.targets) {
@@ -54,8 +49,6 @@ class ProcessFault : public Fault {
   [[nodiscard]] const std::vector<std::vector<std::string>>& ran_before() const { return ran_before_; }
 
  private:
-  FaultRequest request_;
-  Substrate& substrate_;
   std::vector<std::vector<std::string>> ran_before_;
 };
 
@@ -63,33 +56,33 @@ class Kill final : public ProcessFault {
  public:
   using ProcessFault::ProcessFault;
 
-  [[nodiscard]] std::vector<std::string> restarted() const override { return request().targets; }
+  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
 
   Result<void> apply() override {
     CHAMBER_CHECK(remember_running());
-    for (const std::string& node : request().targets) {
-      died_.push_back(substrate().processes().processes_in(node));
-      CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));
+    for (const std::string& node : request_.targets) {
+      died_.push_back(substrate_.processes().processes_in(node));
+      CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
     }
     return {};
   }
 
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      const std::string& node = request().targets[i];
-      const auto left = substrate().processes().processes_in(node);
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
+      const auto left = substrate_.processes().processes_in(node);
       if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
-      const NodeSpec* const spec = find_node(substrate(), node);
+      const NodeSpec* const spec = find_node(substrate_, node);
       proof += fmt::format("{}{}: {} gone", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "));
-      if (spec == nullptr || spec->ports.empty() || substrate().links() == nullptr) continue;
+      if (spec == nullptr || spec->ports.empty() || substrate_.links() == nullptr) continue;
       const PortSpec& port = spec->ports.front();
       // The kernel closes a killed process's sockets a moment after the process is gone.
       CHAMBER_CHECK(eventually({.what = fmt::format("port {} of {} to be closed", port.number, node),
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
-                                 const auto answer = substrate().links()->connect_time(
+                                 const auto answer = substrate_.links()->connect_time(
                                      "harness", node, port.number, Deadline::in(std::chrono::seconds(1)));
                                  if (!answer) return {};
                                  return fail(ErrorKind::kSystem, "it still accepts connections");
@@ -116,32 +109,33 @@ std::vector<std::string> running_program(std::vector<std::string> processes, con
 
 class Crash final : public ProcessFault {
  public:
-  using ProcessFault::ProcessFault;
+  // `is_restarted`: something outside the targets restarts their server.
+  Crash(ActionRequest request, Substrate& substrate, bool is_restarted)
+      : ProcessFault(std::move(request), substrate), is_restarted_(is_restarted) {}
 
   Result<void> apply() override {
-    if (request().program.empty()) return fail(ErrorKind::kInput, "crash: a program is needed");
-    for (const std::string& node : request().targets) {
-      const auto all = substrate().processes().processes_in(node);
-      died_.push_back(running_program(all, request().program));
-      if (died_.back().empty()) return fail(ErrorKind::kSystem, "nothing on {} runs {}", node, request().program);
-      if (died_.back().size() == all.size() && !request().is_restarted) {
-        return fail(ErrorKind::kSystem, "{} runs only {}, so nothing would restart it; use kill", node,
-                    request().program);
+    if (program().empty()) return fail(ErrorKind::kInput, "crash: a program is needed");
+    for (const std::string& node : request_.targets) {
+      const auto all = substrate_.processes().processes_in(node);
+      died_.push_back(running_program(all, program()));
+      if (died_.back().empty()) return fail(ErrorKind::kSystem, "nothing on {} runs {}", node, program());
+      if (died_.back().size() == all.size() && !is_restarted_) {
+        return fail(ErrorKind::kSystem, "{} runs only {}, so nothing would restart it; use kill", node, program());
       }
-      CHAMBER_CHECK(substrate().processes().signal_program(node, request().program, SIGKILL));
+      CHAMBER_CHECK(substrate_.processes().signal_program(node, program(), SIGKILL));
     }
     return {};
   }
 
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      const std::string& node = request().targets[i];
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
       CHAMBER_CHECK(eventually({.what = fmt::format("{} of {} to be gone", fmt::join(died_[i], ", "), node),
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
-                                 const auto now_there = substrate().processes().processes_in(node);
+                                 const auto now_there = substrate_.processes().processes_in(node);
                                  for (const std::string& process : died_[i]) {
                                    if (std::find(now_there.begin(), now_there.end(), process) == now_there.end()) {
                                      continue;
@@ -160,7 +154,16 @@ class Crash final : public ProcessFault {
 
  private:
   std::vector<std::vector<std::string>> died_;
+  bool is_restarted_;
 };
+
+MadeAction make_crash(const ActionRequest& request, Platform& platform) {
+  const auto is_a_service = [&](const std::string& node) {
+    const Definition* const component = find_definition(platform.definitions(), component_named_by(node));
+    return component != nullptr && component->spec.declaration;
+  };
+  return std::make_unique<Crash>(request, platform.substrate(), std::ranges::all_of(request.targets, is_a_service));
+}
 
 class Pause final : public ProcessFault {
  public:
@@ -173,19 +176,18 @@ class Pause final : public ProcessFault {
 
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
-    for (const std::string& node : request().targets) {
+    for (const std::string& node : request_.targets) {
       CHAMBER_CHECK(eventually({.what = "every process of " + node + " to be frozen",
                                 .deadline = Deadline::in(std::chrono::seconds(2)),
                                 .stop = stop},
                                [&]() -> Result<void> {
-                                 const auto standing = substrate().processes().stopped_in(node);
-                                 const auto all =
-                                     running_program(substrate().processes().processes_in(node), request().program);
+                                 const auto standing = substrate_.processes().stopped_in(node);
+                                 const auto all = running_program(substrate_.processes().processes_in(node), program());
                                  if (!all.empty() && standing.size() == all.size()) return {};
                                  return fail(ErrorKind::kSystem, "{} of {} are frozen", standing.size(), all.size());
                                }));
       proof += fmt::format("{}{}: {} stopped", proof.empty() ? "" : "; ", node,
-                           fmt::join(substrate().processes().stopped_in(node), ", "));
+                           fmt::join(substrate_.processes().stopped_in(node), ", "));
     }
     return proof;
   }
@@ -194,10 +196,9 @@ class Pause final : public ProcessFault {
 
  private:
   Result<void> send(int number) {
-    const std::string& program = request().program;
-    for (const std::string& node : request().targets) {
-      CHAMBER_CHECK(program.empty() ? substrate().processes().signal_all(node, number)
-                                    : substrate().processes().signal_program(node, program, number));
+    for (const std::string& node : request_.targets) {
+      CHAMBER_CHECK(program().empty() ? substrate_.processes().signal_all(node, number)
+                                      : substrate_.processes().signal_program(node, program(), number));
     }
     return {};
   }
@@ -227,16 +228,16 @@ class LosePower final : public ProcessFault {
   // That the files are as the disk has them the substrate has seen by reading every one of them.
   Result<std::string> prove(const std::stop_token&) override {
     std::string proof;
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      const std::string& node = request().targets[i];
-      const auto left = substrate().processes().processes_in(node);
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
+      const auto left = substrate_.processes().processes_in(node);
       if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
       proof += fmt::format("{}{}: {} gone, {}", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "),
                            numbers(losses_[i]));
-      const NodeSpec* const spec = find_node(substrate(), node);
-      if (spec == nullptr || spec->ports.empty() || substrate().links() == nullptr) continue;
-      const auto answer = substrate().links()->connect_time("harness", node, spec->ports.front().number,
-                                                            Deadline::in(milliseconds(300)));
+      const NodeSpec* const spec = find_node(substrate_, node);
+      if (spec == nullptr || spec->ports.empty() || substrate_.links() == nullptr) continue;
+      const auto answer = substrate_.links()->connect_time("harness", node, spec->ports.front().number,
+                                                           Deadline::in(milliseconds(300)));
       if (answer) return fail(ErrorKind::kSystem, "{} still answers", node);
       if (answer.error().kind() != ErrorKind::kTimeout) {
         return fail(ErrorKind::kSystem, "{} answers, although only to refuse: {}", node, answer.error().message());
@@ -251,38 +252,39 @@ class LosePower final : public ProcessFault {
     return start_targets();
   }
 
-  [[nodiscard]] std::vector<std::string> restarted() const override { return request().targets; }
+  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
 
  private:
   // Everywhere at once, before any disk is looked at.
   Result<void> cut_power() {
-    if (substrate().disks() == nullptr) {
-      return fail(ErrorKind::kHarness, "substrate {} can't cut the power of {}", substrate().name(),
-                  request().targets.front());
+    if (substrate_.disks() == nullptr) {
+      return fail(ErrorKind::kHarness, "substrate {} can't cut the power of {}", substrate_.name(),
+                  request_.targets.front());
     }
     CHAMBER_CHECK(part());
-    for (const std::string& node : request().targets) died_.push_back(substrate().processes().processes_in(node));
-    for (const std::string& node : request().targets) CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));
-    for (const std::string& node : request().targets) {
-      losses_.push_back(CHAMBER_TRY(substrate().disks()->lose_power(node, request().survival)));
+    for (const std::string& node : request_.targets) died_.push_back(substrate_.processes().processes_in(node));
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
+    for (const std::string& node : request_.targets) {
+      losses_.push_back(
+          CHAMBER_TRY(substrate_.disks()->lose_power(node, {request_.get_or("keeps", 0.0), request_.seed})));
     }
     return {};
   }
 
   Result<void> part() {
-    Links* const links = substrate().links();
+    Links* const links = substrate_.links();
     if (links == nullptr) return {};
     std::vector<std::string> all{"harness"};
-    for (const NodeSpec& spec : substrate().nodes()) all.push_back(spec.name);
-    const std::vector<std::string>& targets = request().targets;
-    const Duration lives = request().time_to_live;
+    for (const NodeSpec& spec : substrate_.nodes()) all.push_back(spec.name);
+    const std::vector<std::string>& targets = request_.targets;
+    const Duration lives = request_.time_to_live;
     cuts_.push_back(CHAMBER_TRY(links->apply(all, targets, {.drop = true}, lives)));
     cuts_.push_back(CHAMBER_TRY(links->apply(targets, all, {.drop = true}, lives)));
     return {};
   }
 
   Result<void> join() {
-    for (const LinkFaultId cut : cuts_) CHAMBER_CHECK(substrate().links()->remove(cut));
+    for (const LinkFaultId cut : cuts_) CHAMBER_CHECK(substrate_.links()->remove(cut));
     cuts_.clear();
     return {};
   }
@@ -317,29 +319,29 @@ class Restart final : public ProcessFault {
  public:
   using ProcessFault::ProcessFault;
 
-  [[nodiscard]] std::vector<std::string> restarted() const override { return request().targets; }
+  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
 
   Result<void> apply() override {
     CHAMBER_CHECK(remember_running());
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      const std::string& node = request().targets[i];
-      const Duration grace = CHAMBER_TRY(grace_of(substrate(), node));
-      before_.push_back(substrate().processes().processes_in(node));
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
+      const Duration grace = CHAMBER_TRY(grace_of(substrate_, node));
+      before_.push_back(substrate_.processes().processes_in(node));
       for (const std::string& process : ran_before()[i])
-        CHAMBER_CHECK(substrate().processes().signal(node, process, SIGTERM));
-      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate(), node, process, grace));
-      CHAMBER_CHECK(substrate().processes().signal_all(node, SIGKILL));  // what its processes left behind
-      CHAMBER_CHECK(start_again(substrate(), node, ran_before()[i]));
+        CHAMBER_CHECK(substrate_.processes().signal(node, process, SIGTERM));
+      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate_, node, process, grace));
+      CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));  // what its processes left behind
+      CHAMBER_CHECK(start_again(substrate_, node, ran_before()[i]));
     }
     return {};
   }
 
   Result<std::string> prove(const std::stop_token&) override {
     std::string proof;
-    for (std::size_t i = 0; i < request().targets.size(); ++i) {
-      const std::string& node = request().targets[i];
+    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
+      const std::string& node = request_.targets[i];
       if (i >= before_.size()) return fail(ErrorKind::kSystem, "{} was not restarted", node);
-      const auto after = substrate().processes().processes_in(node);
+      const auto after = substrate_.processes().processes_in(node);
       for (const std::string& process : before_[i]) {
         if (std::find(after.begin(), after.end(), process) != after.end()) {
           return fail(ErrorKind::kSystem, "{} still runs {}", node, process);
@@ -365,15 +367,60 @@ Result<void> end_process(Substrate& substrate, const std::string& node, const st
   return await_end(substrate, node, process, kGrace);
 }
 
-Result<std::unique_ptr<Fault>> make_process_fault(const FaultRequest& request, Substrate& substrate) {
-  std::unique_ptr<Fault> fault;
-  if (request.kind == "kill") fault = std::make_unique<Kill>(request, substrate);
-  if (request.kind == "crash") fault = std::make_unique<Crash>(request, substrate);
-  if (request.kind == "pause") fault = std::make_unique<Pause>(request, substrate);
-  if (request.kind == "lose_power") fault = std::make_unique<LosePower>(request, substrate);
-  if (request.kind == "restart") fault = std::make_unique<Restart>(request, substrate);
-  if (!fault) return fail(ErrorKind::kInput, "there is no process fault '{}'", request.kind);
-  return fault;
+std::vector<ActionDefinition> process_faults() {
+  using std::chrono::seconds;
+  const spec::ParameterSpec program = {
+      .name = "program",
+      .doc = "A process name or a Python script, such as postgres or patroni. The default is all of the node."};
+  const spec::ParameterSpec one_program = {
+      .name = "program", .doc = "A process name or a Python script, such as postgres or patroni.", .required = true};
+  const spec::ParameterSpec keeps = {.name = "keeps",
+                                     .type = spec::ParameterType::kPercentage,
+                                     .doc = "The share of unsynced pages that had reached the disk anyway.",
+                                     .fallback = document::Percentage{0}};
+  return {{{.name = "kill",
+            .doc = "Kills the node with SIGKILL. It is started again when the fault ends.",
+            .stops_service = true,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.ends_processes = true},
+            .verb = "killed"},
+           on_substrate<Kill>,
+           RandomRanges{seconds(3), seconds(12), seconds(20), 2, 3}},
+          {{.name = "crash",
+            .doc = "Kills one program with SIGKILL. Its supervisor restarts it.",
+            .lasting = language::Lasting::kNo,
+            .parameters = {one_program},
+            .why_no_findings = language::never_has_findings,
+            .effects = {.ends_processes = true},
+            .verb = "crashed"},
+           make_crash},
+          {{.name = "pause",
+            .doc = "Freezes the node with SIGSTOP, and resumes it with SIGCONT when the fault ends.",
+            .parameters = {program},
+            .stops_service = true,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.freezes = true, .silences = true},
+            .verb = "paused"},
+           on_substrate<Pause>,
+           RandomRanges{seconds(3), seconds(12), seconds(15), 0, 2}},
+          {{.name = "lose_power",
+            .doc = "Power loss: the node dies and loses its unsynced writes. It is started again when the fault ends.",
+            .parameters = {keeps},
+            .requirements = {{Capability::kPowerLoss, kOfSubject}},
+            .stops_service = true,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.ends_processes = true, .silences = true, .loses_unsynced_data = true},
+            .verb = "cut the power of"},
+           on_substrate<LosePower>,
+           RandomRanges{seconds(3), seconds(12), seconds(30), 0, 2, {{"keeps", "%", 0, 60}}}},
+          {{.name = "restart",
+            .doc = "Stops the node gracefully and starts it again at once.",
+            .lasting = language::Lasting::kNo,
+            .why_no_findings = language::never_has_findings,
+            .effects = {.ends_processes = true},
+            .verb = "restarted"},
+           on_substrate<Restart>,
+           RandomRanges{seconds(0), seconds(0), seconds(30), 2, 1}}};
 }
 
 }  // namespace chamber

@@ -16,21 +16,21 @@ using testing::HasSubstr;
 class UpgradeTest : public FaultTest {
  protected:
   std::unique_ptr<Fault> upgrade(bool all_at_once = false, bool goes_back = true) {
-    FaultRequest request{.kind = kUpgrade, .targets = {"vault-1", "vault-0"}};
-    request.upgrade = {.to = "1.21.1",
-                       .program = "/bin/new",
-                       .all_at_once = all_at_once,
-                       .goes_back = goes_back,
-                       .version = [this](const std::string& node) -> Result<std::string> {
-                         return std::string(substrate_.program_of(node) == "/bin/new" ? "1.21.1" : "1.21.0");
-                       },
-                       .recover = [this](const std::string& node) -> Result<void> {
-                         const std::lock_guard lock(mutex_);
-                         recovered_.push_back(node);
-                         if (node == stays_sealed_) return fail(ErrorKind::kTimeout, "it stays sealed");
-                         return {};
-                       }};
-    auto made = make_fault(request, substrate_);
+    const ActionRequest request{.name = "upgrade", .targets = {"vault-1", "vault-0"}};
+    const Upgrade how = {.to = "1.21.1",
+                         .program = "/bin/new",
+                         .all_at_once = all_at_once,
+                         .goes_back = goes_back,
+                         .version = [this](const std::string& node) -> Result<std::string> {
+                           return std::string(substrate_.program_of(node) == "/bin/new" ? "1.21.1" : "1.21.0");
+                         },
+                         .recover = [this](const std::string& node) -> Result<void> {
+                           const std::lock_guard lock(mutex_);
+                           recovered_.push_back(node);
+                           if (node == stays_sealed_) return fail(ErrorKind::kTimeout, "it stays sealed");
+                           return {};
+                         }};
+    auto made = make_upgrade(request, substrate_, how);
     EXPECT_TRUE(made) << made.error().message();
     return std::move(*made);
   }
@@ -55,16 +55,16 @@ TEST_F(UpgradeTest, GoesNodeByNodeAndBack) {
 }
 
 TEST_F(UpgradeTest, WhatMustBeReadyIsSoBeforeTheFirstNodeStops) {
-  FaultRequest request{.kind = kUpgrade, .targets = {"vault-0"}};
-  request.upgrade = {.to = "1.21.1",
-                     .program = "/bin/new",
-                     .prepare = [this]() -> Result<void> {
-                       EXPECT_EQ(substrate_.program_of("vault-0"), "/bin/vault");
-                       return fail(ErrorKind::kSystem, "the database is of a newer version");
-                     },
-                     .version = [](const std::string&) -> Result<std::string> { return std::string("1.21.0"); },
-                     .recover = [](const std::string&) { return Result<void>(); }};
-  const auto fault = *make_fault(request, substrate_);
+  const ActionRequest request{.name = "upgrade", .targets = {"vault-0"}};
+  const Upgrade how = {.to = "1.21.1",
+                       .program = "/bin/new",
+                       .prepare = [this]() -> Result<void> {
+                         EXPECT_EQ(substrate_.program_of("vault-0"), "/bin/vault");
+                         return fail(ErrorKind::kSystem, "the database is of a newer version");
+                       },
+                       .version = [](const std::string&) -> Result<std::string> { return std::string("1.21.0"); },
+                       .recover = [](const std::string&) { return Result<void>(); }};
+  const auto fault = *make_upgrade(request, substrate_, how);
   EXPECT_THAT(fault->apply().error().message(), HasSubstr("newer version"));
   EXPECT_EQ(substrate_.program_of("vault-0"), "/bin/vault");
   EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U);

@@ -26,6 +26,8 @@ struct ActionRequest {
   Duration length{};                                            // of a lasting one
   std::uint64_t seed = 0;                                       // of whatever it draws
   std::stop_token stop = {};                                    // ends its waits
+  std::vector<std::string> others = {};                         // the nodes of a network fault's `to`
+  Duration time_to_live{};  // a fault ends by itself after this, whatever becomes of chamber
 
   // kHarness when it isn't there or is of another type: then the vocabulary and the component disagree.
   template <typename T>
@@ -34,6 +36,12 @@ struct ActionRequest {
     if (found == values.end()) return fail(ErrorKind::kHarness, "{} came without its '{}'", name, parameter);
     if (const T* const typed = std::get_if<T>(&found->second)) return *typed;
     return fail(ErrorKind::kHarness, "{}: '{}' is of another type", name, parameter);
+  }
+  // For a parameter that may be missing.
+  template <typename T>
+  [[nodiscard]] T get_or(std::string_view parameter, const T& otherwise) const {
+    const auto found = values.find(parameter);
+    return found == values.end() ? otherwise : std::get<T>(found->second);
   }
 };
 

@@ -138,12 +138,12 @@ Result<void> require_some_fault(const AttachedPlatform& platform) {
   std::map<std::string, std::vector<std::string>> refused;  // by reason
   bool is_any_allowed = false;
   for (const FoundComponent& found : platform.survey.components) {
-    for (const FaultKind& fault : fault_kinds()) {
-      if (!fault.drawing || !found.replaces_ours) continue;
-      if (attach::agents_for(fault.name).empty() && !replaces_pod(fault.name)) continue;
-      const std::string why = why_fault_refused(platform, fault.name, found.component);
+    for (const ActionDefinition& fault : fault_definitions()) {
+      if (!fault.random || !found.replaces_ours) continue;
+      if (attach::agents_for(fault.spec.name).empty() && !replaces_pod(fault.spec.name)) continue;
+      const std::string why = why_fault_refused(platform, fault.spec.name, found.component);
       is_any_allowed = is_any_allowed || why.empty();
-      if (!why.empty()) refused[why].push_back(fmt::format("{} {}", fault.name, found.component));
+      if (!why.empty()) refused[why].push_back(fmt::format("{} {}", fault.spec.name, found.component));
     }
   }
   for (const auto& [why, faults] : refused)

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "chaos/fault.h"
 #include "harness/base/utf8.h"
 #include "reports/answer/symptoms.h"
 #include "reports/evidence/outage_spans.h"
@@ -29,17 +30,10 @@ bool is_leading_role(const std::string& role) {
 }
 
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
-  static const std::map<std::string, std::string> kVerbs = {{"kill", "killed"},
-                                                            {"crash", "crashed"},
-                                                            {"delay", "delayed the traffic of"},
-                                                            {"pause", "paused"},
-                                                            {"stop", "stopped"},
-                                                            {"restart", "restarted"},
-                                                            {"partition", "partitioned"},
-                                                            {"lose_power", "cut the power of"}};
   const std::string kind = fault.name.substr(0, fault.name.find(' '));
-  std::string text =
-      kVerbs.contains(kind) ? kVerbs.at(kind) + fault.name.substr(kind.size()) : fmt::format("ran \"{}\"", fault.name);
+  const ActionDefinition* const known = find_fault(kind);
+  const std::string verb = known == nullptr ? "" : known->spec.verb;
+  std::string text = verb.empty() ? fmt::format("ran \"{}\"", fault.name) : verb + fault.name.substr(kind.size());
   if (!fault.proved.value_or(false)) return fmt::format("tried \"{}\" at {:.1f} s", fault.name, fault.start_s);
   for (const RoleSpan& role : timeline.roles) {
     const bool held = role.start_s <= fault.start_s && fault.start_s < role.end_s;

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "chaos/fault.h"
 #include "harness/document/quantity.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
@@ -108,7 +109,8 @@ std::string lag_sentence(const History& history, const Report& report, const Ser
 std::string silence_sentence(const Report& report) {
   const std::vector<FaultSpan>& faults = report.timeline.faults;
   const auto closes_connections = [](const FaultSpan& fault) {
-    return fault.name.starts_with("kill ") || fault.name.starts_with("stop ") || fault.name.starts_with("restart ");
+    const language::FaultEffects effects = effects_of(fault.name.substr(0, fault.name.find(' ')));
+    return effects.ends_processes && !effects.silences && !effects.replaces_pod;
   };
   if (std::ranges::all_of(faults, closes_connections))
     return "No fault made a host silent or a standby lag, so timeouts and reads from standbys were not tested.";

@@ -6,14 +6,14 @@
 
 #include "reports/outage/run_evidence.h"
 #include "reports/outage/takeover.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
 
 bool takes_nodes_away(const RunEvidence::Fault& fault) {
-  constexpr std::array<std::string_view, 7> kKinds{"kill",      "pause",      "lose_power",    "partition",
-                                                   "stop_node", "pause_node", "partition_node"};
-  return std::ranges::count(kKinds, fault.kind) > 0 || fault.kind.ends_with("seal");
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(fault.kind);
+  return spec != nullptr && spec->stops_service && !spec->effects.replaces_pod;
 }
 
 bool targets_node(const RunEvidence::Fault& fault, const std::string& node) {

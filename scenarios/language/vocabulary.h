@@ -134,6 +134,17 @@ enum class Lasting {
   kAsAsked,  // without `for` it stays as it then is
 };
 
+// What a fault does to its targets, or with the parameter `program` to that program.
+struct FaultEffects {
+  bool ends_processes = false;
+  bool freezes = false;
+  bool silences = false;  // connections hang instead of being closed
+  bool on_links = false;  // it touches only packets
+  bool replaces_pod = false;
+  bool loses_unsynced_data = false;
+  std::string_view occupies = {};  // what only one fault at a time can change on a node: "disk"
+};
+
 struct FaultSpec {
   std::string name;
   std::string doc;
@@ -158,7 +169,14 @@ struct FaultSpec {
   bool only_observes = false;  // it disturbs nothing, so no check exempts its time
   // Why it gives `upheld` nothing to judge with these parameters and this length. Empty or not given: it does.
   std::function<std::string(const Parameters&, Duration length)> why_no_findings = {};
+  FaultEffects effects = {};
+  std::string verb = {};                         // in reports, before its nodes: "killed"
+  bool (*fits)(const ComponentSpec&) = nullptr;  // the vocabulary fills `only_for` with these components
 };
+
+inline document::Bounds<std::int64_t> between(Duration least, Duration most) {
+  return {least.count(), most.count()};
+}
 
 // For FaultSpec::why_no_findings.
 [[nodiscard]] inline std::string never_has_findings(const Parameters&, Duration) {

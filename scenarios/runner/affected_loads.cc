@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "chaos/fault.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/words/words.h"
@@ -32,8 +33,8 @@ std::string first_hop(const language::WorkloadSpec& workload, const std::vector<
 }  // namespace
 
 bool stops_nodes(const language::FaultEntry& fault) {
-  return *fault.kind == "kill" || *fault.kind == "lose_power" ||
-         (*fault.kind == "pause" && fault.parameters.find("program") == nullptr);
+  const language::FaultEffects effects = effects_of(*fault.kind);
+  return (effects.ends_processes || effects.freezes) && fault.length && fault.parameters.find("program") == nullptr;
 }
 
 Result<Duration> added_round_trip(const language::FaultEntry& fault) {

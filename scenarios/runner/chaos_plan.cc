@@ -32,40 +32,39 @@ Result<std::vector<ChaosComponent>> components_of(const language::ResolvedStack&
 }
 
 // Those that the substrate can inject, each limited to the components that the language allows it for.
-std::vector<FaultKind> fault_kinds_on(const SubstrateLimits& substrate, const language::Vocabulary& vocabulary) {
-  std::vector<FaultKind> possible;
-  for (FaultKind kind : fault_kinds()) {
-    const language::FaultSpec& spec = *vocabulary.fault(kind.name);
+std::vector<ActionDefinition> fault_kinds_on(const SubstrateLimits& substrate, const language::Vocabulary& vocabulary) {
+  std::vector<ActionDefinition> possible;
+  for (ActionDefinition kind : fault_definitions()) {
+    const language::FaultSpec& spec = *vocabulary.fault(kind.spec.name);
     if (!language::unmet_requirement(spec, substrate.capabilities()).empty()) continue;
-    if (kind.drawing) kind.drawing->components = spec.only_for;
+    kind.spec.only_for = spec.only_for;
     possible.push_back(std::move(kind));
   }
   for (const language::FaultSpec& own : vocabulary.faults) {
     if (!own.drawn_by_chaos) continue;
-    const Drawing drawing{.shortest = std::chrono::seconds(4),
-                          .longest = std::chrono::seconds(12),
-                          .aftermath = std::chrono::seconds(15),
-                          .calm = 2,
-                          .rough = 3,
-                          .components = own.only_for};
-    possible.push_back({.name = own.name, .about = own.doc, .drawing = drawing});
+    const RandomRanges ranges{.shortest = std::chrono::seconds(4),
+                              .longest = std::chrono::seconds(12),
+                              .aftermath = std::chrono::seconds(15),
+                              .calm = 2,
+                              .rough = 3};
+    possible.push_back({own, nullptr, ranges});
   }
   return possible;
 }
 
 void keep_allowed(const ChaosPlanRequest& request, std::vector<ChaosComponent>& components,
-                  std::vector<FaultKind>& kinds) {
+                  std::vector<ActionDefinition>& kinds) {
   for (ChaosComponent& component : components) component.tolerates = std::min<std::int64_t>(component.tolerates, 1);
-  for (FaultKind& kind : kinds) {
-    if (!kind.drawing) continue;
-    std::vector<std::string>& names = kind.drawing->components;
+  for (ActionDefinition& kind : kinds) {
+    if (!kind.random) continue;
+    std::vector<std::string>& names = kind.spec.only_for;
     if (names.empty()) std::ranges::transform(components, std::back_inserter(names), &ChaosComponent::name);
-    std::erase_if(names, [&](const std::string& name) { return !request.allows(kind.name, name); });
-    if (names.empty()) kind.drawing.reset();
+    std::erase_if(names, [&](const std::string& name) { return !request.allows(kind.spec.name, name); });
+    if (names.empty()) kind.random.reset();
   }
   std::erase_if(components, [&](const ChaosComponent& component) {
-    return std::ranges::none_of(kinds, [&](const FaultKind& kind) {
-      return kind.drawing && std::ranges::count(kind.drawing->components, component.name) > 0;
+    return std::ranges::none_of(kinds, [&](const ActionDefinition& kind) {
+      return kind.random && std::ranges::count(kind.spec.only_for, component.name) > 0;
     });
   });
 }
@@ -124,7 +123,7 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
                       .seed = request.seed,
                       .profile = request.profile,
                       .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
-  std::vector<FaultKind> kinds = fault_kinds_on(*substrate, vocabulary);
+  std::vector<ActionDefinition> kinds = fault_kinds_on(*substrate, vocabulary);
   remove_lacking(request.lacks, wanted.components);
   if (request.allows) keep_allowed(request, wanted.components, kinds);
   const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, kinds));

@@ -4,23 +4,16 @@
 #include <map>
 
 #include "chaos/fault.h"
-#include "chaos/faults/clock_fault.h"
-#include "chaos/faults/disk_faults.h"
-#include "chaos/faults/memory_fault.h"
-#include "chaos/faults/name_fault.h"
 #include "chaos/faults/start_failure.h"
-#include "chaos/faults/upgrade.h"
 #include "chaos/target.h"
 #include "harness/base/eventually.h"
 #include "harness/base/side_by_side.h"
-#include "harness/cell/target_list.h"
 #include "harness/check/exemptions.h"
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/runner/affected_loads.h"
 #include "scenarios/runner/broken_parts.h"
-#include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -36,52 +29,6 @@ constexpr Duration kLeastHarm = std::chrono::seconds(1);
 // So long one that is done in a moment may be late.
 constexpr Duration kPatience = std::chrono::seconds(15);
 constexpr Duration kLook = milliseconds(200);
-
-Result<LinkRule> link_fault(const language::Parameters& parameters) {
-  LinkRule link;
-  if (const auto add = CHAMBER_TRY(parameters.maybe<Duration>("add"))) link.delay = *add;
-  if (const auto jitter = CHAMBER_TRY(parameters.maybe<Duration>("jitter"))) link.jitter = *jitter;
-  if (const auto share = CHAMBER_TRY(parameters.maybe<document::Percentage>("share"))) link.loss = share->fraction();
-  if (const auto per_second = CHAMBER_TRY(parameters.maybe<document::ByteSize>("per_second"))) {
-    link.rate_bits_per_second = static_cast<std::uint64_t>(per_second->bytes) * 8;
-  }
-  return link;
-}
-
-Result<DiskTrouble> disk_trouble(const std::string& kind, const language::Parameters& parameters, Random& random) {
-  DiskTrouble trouble;
-  if (kind == "fill_disk") {
-    trouble.leaves = static_cast<std::uint64_t>(CHAMBER_TRY(parameters.get<document::ByteSize>("leaves")).bytes);
-    return trouble;
-  }
-  const std::string calls = CHAMBER_TRY(parameters.get<std::string>("calls"));
-  if (calls == "all" || calls == "reads") trouble.calls.insert(DiskCall::kRead);
-  if (calls == "all" || calls == "writes") trouble.calls.insert(DiskCall::kWrite);
-  if (calls == "all" || calls == "syncs") trouble.calls.insert(DiskCall::kSync);
-  if (kind == "fail_disk") {
-    const bool damages = CHAMBER_TRY(parameters.get<std::string>("how")) == "damaged";
-    const double share = CHAMBER_TRY(parameters.get<document::Percentage>("share")).fraction();
-    (damages ? trouble.damages : trouble.fails) = share;
-    trouble.seed = random.next();
-    return trouble;
-  }
-  const auto add = CHAMBER_TRY(parameters.maybe<Duration>("add"));
-  trouble.hangs = !add;
-  trouble.add = add.value_or(Duration::zero());
-  return trouble;
-}
-
-NameTrouble name_trouble(const std::string& how) {
-  if (how == "not_found") return NameTrouble::kNotFound;
-  return how == "old_address" ? NameTrouble::kOldAddress : NameTrouble::kNoAnswer;
-}
-
-Result<WrongTime> wrong_time(const language::Parameters& parameters, Platform& platform) {
-  WrongTime time{.skew = {CHAMBER_TRY(parameters.get<Duration>("by")), CHAMBER_TRY(parameters.get<Duration>("over"))},
-                 .of = [&platform](const std::string& node) { return platform.time_of(node); }};
-  if (CHAMBER_TRY(parameters.get<bool>("behind"))) time.skew.by = -time.skew.by;
-  return time;
-}
 
 TargetContext target_context(Platform& platform) {
   return {platform.substrate().nodes(), [&platform](std::string_view role) { return platform.resolve(role); }};
@@ -110,26 +57,9 @@ struct ToActionValue {
   ActionValue operator()(const language::Budget& value) const { return value.fixed; }
 };
 
-bool is_kind_of_fault(const std::string& kind) {
-  const auto& kinds = fault_kinds();
-  return std::any_of(kinds.begin(), kinds.end(), [&kind](const FaultKind& known) { return known.name == kind; });
-}
-
 bool is_of_servers(const Error& error) {
   return error.kind() == ErrorKind::kUnavailable || error.kind() == ErrorKind::kTimeout ||
          error.kind() == ErrorKind::kSystem;
-}
-
-// As upgrades are done: who leads hands over once, when all others are through.
-std::vector<std::string> leaders_last(Platform& platform, std::vector<std::string> nodes) {
-  for (const std::string& role : platform.roles()) {
-    if (!role.ends_with(".leader") && !role.ends_with(".primary")) continue;
-    const auto leaders = platform.resolve(role);
-    if (!leaders) continue;
-    std::stable_partition(nodes.begin(), nodes.end(),
-                          [&](const std::string& node) { return std::ranges::find(*leaders, node) == leaders->end(); });
-  }
-  return nodes;
 }
 
 // Claims to hurt and doesn't: its proof must fail.
@@ -215,27 +145,6 @@ std::vector<std::string> FaultSchedule::under_way() const {
   return under_way_;
 }
 
-Result<Upgrade> FaultSchedule::upgrade_of(const language::FaultEntry& entry, const std::string& node) {
-  Platform& platform = request_.platform;
-  Upgrade upgrade{.to = CHAMBER_TRY(entry.parameters.get<std::string>("to")),
-                  .program = {},
-                  .all_at_once = CHAMBER_TRY(entry.parameters.get<bool>("all_at_once")),
-                  .graceful = CHAMBER_TRY(entry.parameters.get<bool>("graceful")),
-                  .goes_back = entry.length.has_value()};
-  const auto& specs = platform.substrate().nodes();
-  const auto spec = std::ranges::find(specs, node, &NodeSpec::name);
-  upgrade.program = CHAMBER_TRY(platform.upgraded(language::exchanged_server(spec->component), upgrade.to));
-  upgrade.prepare = [component = platform.component_of(spec->component), program = upgrade.program] {
-    return component->prepare_upgrade(program, {{}, Deadline::in(kRecovery)});
-  };
-  upgrade.version = [&platform](const std::string& name) { return platform.version_of(name); };
-  // Not bound to the run's stop: an interrupted one goes back, too.
-  upgrade.recover = [&platform, within = recovery_](const std::string& name) {
-    return platform.recover(name, {{}, Deadline::in(within)});
-  };
-  return upgrade;
-}
-
 Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry& entry, std::size_t index) {
   Chosen chosen{.nodes = {}, .random = fault_random(request_.plan, index)};
   if (entry.target) {
@@ -286,7 +195,7 @@ void FaultSchedule::not_completed(const language::FaultEntry& entry, const Fault
   const bool may_be_done = why.kind() == ErrorKind::kTimeout || why.kind() == ErrorKind::kUnavailable ||
                            why.kind() == ErrorKind::kInterrupted;
   not_done(fault.describe(), why, started, may_be_done);
-  if (is_kind_of_fault(*entry.kind) || request_.stop.stop_requested()) return;
+  if (find_fault(*entry.kind) != nullptr || request_.stop.stop_requested()) return;
   // A violation that an action saw before its error still counts.
   std::vector<Finding> broken = fault.findings();
   std::erase_if(broken, [](const Finding& finding) { return finding.held; });
@@ -296,48 +205,19 @@ void FaultSchedule::not_completed(const language::FaultEntry& entry, const Fault
 Result<std::unique_ptr<Fault>> FaultSchedule::make(const language::FaultEntry& entry,
                                                    const std::vector<std::string>& nodes, Random& random) {
   const Duration length = entry.length ? **entry.length : Duration::zero();
-  if (!is_kind_of_fault(*entry.kind)) {
-    ActionRequest action{.name = *entry.kind, .targets = nodes, .length = length, .stop = request_.stop};
-    action.seed = random.next();
-    for (const auto& [name, value] : entry.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
-    return request_.platform.make_action(action);
+  ActionRequest action{.name = *entry.kind,
+                       .targets = nodes,
+                       .length = length,
+                       .stop = request_.stop,
+                       .time_to_live = length + kTimeToLiveSlack};
+  for (const auto& [name, value] : entry.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
+  if (effects_of(action.name).on_links && action.values.contains("to")) {
+    const std::string to = CHAMBER_TRY(action.get<std::string>("to"));
+    action.others = CHAMBER_TRY(resolve_other_end(to, nodes, target_context(request_.platform), random));
   }
-  FaultRequest wanted{
-      .kind = *entry.kind, .targets = nodes, .time_to_live = length + kTimeToLiveSlack, .stop = request_.stop};
-  if (*entry.kind == kBreakNames) wanted.names = name_trouble(CHAMBER_TRY(entry.parameters.get<std::string>("how")));
-  if (*entry.kind == kLimitMemory) {
-    const document::ByteSize leaves = CHAMBER_TRY(entry.parameters.get<document::ByteSize>("leaves"));
-    wanted.memory = {static_cast<std::uint64_t>(leaves.bytes),
-                     CHAMBER_TRY(entry.parameters.maybe<std::string>("program")).value_or("")};
-    return make_fault(wanted, request_.platform.substrate());
-  }
-  if (*entry.kind == kSkewClock) {
-    wanted.time = CHAMBER_TRY(wrong_time(entry.parameters, request_.platform));
-    return make_fault(wanted, request_.platform.substrate());
-  }
-  if (*entry.kind == kUpgrade) {
-    wanted.targets = leaders_last(request_.platform, nodes);
-    wanted.upgrade = CHAMBER_TRY(upgrade_of(entry, nodes.front()));
-    return make_fault(wanted, request_.platform.substrate());
-  }
-  if (const auto to = CHAMBER_TRY(entry.parameters.maybe<std::string>("to"))) {
-    wanted.others = CHAMBER_TRY(resolve_other_end(*to, nodes, target_context(request_.platform), random));
-  }
-  if (const auto way = CHAMBER_TRY(entry.parameters.maybe<std::string>("direction"))) wanted.direction = *way;
-  if (is_disk_fault(*entry.kind)) {
-    wanted.disk = CHAMBER_TRY(disk_trouble(*entry.kind, entry.parameters, random));
-  } else {
-    wanted.link = CHAMBER_TRY(link_fault(entry.parameters));
-  }
-  if (const auto keeps = CHAMBER_TRY(entry.parameters.maybe<document::Percentage>("keeps"))) {
-    wanted.survival = {.share = keeps->fraction(), .seed = random.next()};
-  }
-  wanted.program = CHAMBER_TRY(entry.parameters.maybe<std::string>("program")).value_or("");
-  wanted.is_restarted = std::ranges::all_of(nodes, [this](const std::string& node) {
-    const language::ResolvedComponent* const component = request_.plan.stack.find(component_named_by(node));
-    return component != nullptr && component->declaration;  // a team's service
-  });
-  return make_fault(wanted, request_.platform.substrate());
+  action.seed = random.next();
+  const ActionDefinition* const fault = find_fault(action.name);
+  return fault == nullptr ? request_.platform.make_action(action) : fault->make(action, request_.platform);
 }
 
 Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::size_t index) {

@@ -59,8 +59,6 @@ class FaultSchedule {
   Result<void> inject(const language::FaultEntry& entry, Chosen& chosen, FaultOutcome& outcome);
   Result<void> hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,
                     FaultOutcome& outcome);
-  // What an entry says of it, with who knows the server; `node`: one of its targets.
-  Result<Upgrade> upgrade_of(const language::FaultEntry& entry, const std::string& node);
   // Resolved anew at each call, with the same draws.
   Result<Chosen> resolve(const language::FaultEntry& entry, std::size_t index);
   // Nothing when the fault is not to be; why is in the history.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/fault.h"
 #include "harness/base/eventually.h"
 #include "harness/check/roles.h"
 #include "scenarios/words/words.h"
@@ -46,7 +47,7 @@ RoleWatch::RoleWatch(Platform& platform, Recorder& recorder, const language::Pla
 }
 
 void RoleWatch::fault_begins(const language::FaultEntry& fault, const std::vector<std::string>& nodes) {
-  const bool is_on_links = fault.parameters.find("direction") != nullptr;  // its nodes keep running
+  const bool is_on_links = effects_of(*fault.kind).on_links;  // its nodes keep running
   const std::lock_guard lock(mutex_);
   faults_[&fault] = is_on_links ? std::vector<std::string>() : nodes;
 }

@@ -1,8 +1,8 @@
 #include <map>
 #include <mutex>
 
+#include "chaos/fault.h"
 #include "fixtures/registry/registry.h"
-#include "scenarios/language/invariant.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -18,23 +18,13 @@ void add_targets_of_any(const ComponentSpec& component, std::vector<TargetSpec>&
   all.push_back({name + ".majority", name, "The smallest majority of the nodes, chosen by the run's seed.", 3});
 }
 
-std::string why_no_page_is_repaired(const Parameters& parameters, Duration) {
-  if (text_of(parameters, "how") == "damaged") return "";
-  return "it verifies the repair of pages only with `how: damaged`; write that, or remove the check";
-}
-
-// Of the faults that belong to no component, few verify a guarantee.
-void declare_findings(FaultSpec& fault) {
-  if (fault.name == "upgrade" || fault.name == "evict_pod" || fault.name == "drain") return;
-  fault.why_no_findings = fault.name == "fail_disk" ? why_no_page_is_repaired : never_has_findings;
-}
-
 Vocabulary collect_words() {
   Vocabulary words;
   words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."}};
-  words.faults = node_faults();
-  for (FaultSpec& fault : pod_faults()) words.faults.push_back(std::move(fault));
-  for (FaultSpec& fault : words.faults) declare_findings(fault);
+  for (const ActionDefinition& fault : fault_definitions()) {
+    FaultSpec& spec = words.faults.emplace_back(fault.spec);
+    if (spec.fits != nullptr) spec.only_for = components_that(spec.fits);
+  }
   for (const Definition& definition : definitions()) {
     if (!definition.is_add_on()) words.components.push_back(definition.spec);
     words.targets.insert(words.targets.end(), definition.targets.begin(), definition.targets.end());

@@ -44,11 +44,11 @@ bool replaces_pod(const std::string& kind) {
 }
 
 Consequence direct_consequence(const std::string& kind) {
-  static const std::set<std::string> kKeepContainer{"pause", "partition", "loss", "delay", "thin"};
   const language::FaultSpec* const spec = language::standard_vocabulary().fault(kind);
-  if (kKeepContainer.contains(kind) || (spec != nullptr && !spec->moves_role.empty()))
-    return Consequence::kOutOfService;
-  return kind == "kill" || kind == "crash" ? Consequence::kRestart : Consequence::kReplacement;
+  if (spec != nullptr && !spec->moves_role.empty()) return Consequence::kOutOfService;
+  // The worst is assumed of a fault that no agent injects.
+  if (spec == nullptr || attach::agents_for(kind).empty()) return Consequence::kReplacement;
+  return spec->effects.ends_processes ? Consequence::kRestart : Consequence::kOutOfService;
 }
 
 bool is_barred_by(const Hazard& hazard, const std::string& kind, const FoundComponent& found,
