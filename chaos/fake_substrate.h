@@ -312,7 +312,7 @@ class FakeSubstrate final : public Substrate,
   }
   [[nodiscard]] std::vector<std::string> stopped_in(std::string_view node) const override {
     std::vector<std::string> names = processes_in(node);
-    names.resize(stopped_ ? 1 : 0);
+    names.resize(stopped_ && !names.empty() ? 1 : 0);
     return names;
   }
   Result<void> write_file(std::string_view, const NodeFile&) override { return {}; }

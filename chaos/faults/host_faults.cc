@@ -21,7 +21,7 @@ class HostFault : public NodeFault {
   Result<void> apply() override {
     CHAMBER_CHECK(choose());
     for (std::size_t i = 0; i < hurt_.size(); ++i) {
-      const Result<void> done = hurt(hurt_[i].name, request_.time_to_live);
+      const Result<void> done = hurt(hurt_[i], request_.time_to_live);
       if (done) continue;
       // Half a fault is none.
       Result<void> outcome = done;
@@ -62,10 +62,9 @@ class HostFault : public NodeFault {
     std::string name;
     std::vector<std::string> nodes;  // the cell's nodes that are on it
     HostReading before = {};
-    std::vector<std::vector<std::string>> ran = {};  // of each node
   };
 
-  virtual Result<void> hurt(const std::string& host, Duration time_to_live) = 0;
+  virtual Result<void> hurt(const Host& host, Duration time_to_live) = 0;
   [[nodiscard]] virtual bool is_hurt(const HostReading& reading) const = 0;
 
   [[nodiscard]] const std::vector<Host>& hurt_hosts() const { return hurt_; }
@@ -81,7 +80,6 @@ class HostFault : public NodeFault {
       if (name.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", target);
       if (std::any_of(hurt_.begin(), hurt_.end(), [&](const Host& host) { return host.name == name; })) continue;
       Host host{.name = name, .nodes = CHAMBER_TRY(hosts_.nodes_on(name))};
-      for (const std::string& node : host.nodes) host.ran.push_back(running_processes(substrate_, node));
       host.before = CHAMBER_TRY(hosts_.look(name));
       hurt_.push_back(std::move(host));
     }
@@ -112,9 +110,7 @@ class PauseNode final : public HostFault {
   }
 
  private:
-  Result<void> hurt(const std::string& host, Duration time_to_live) override {
-    return hosts().pause(host, time_to_live);
-  }
+  Result<void> hurt(const Host& host, Duration time_to_live) override { return hosts().pause(host.name, time_to_live); }
   [[nodiscard]] bool is_hurt(const HostReading& reading) const override {
     return reading.processes > 0 && reading.turns == 0 && !reading.answers;
   }
@@ -130,10 +126,10 @@ class StopNode final : public HostFault {
     Result<void> outcome;  // a pod that does not come must not keep the others down
     const Deadline deadline = Deadline::in(kReturn);
     for (const Host& host : hurt_hosts()) {
-      for (std::size_t i = 0; i < host.nodes.size(); ++i) {
-        Result<void> started = pods().await_containers(host.nodes[i], deadline);
-        if (started) started = start_again(substrate_, host.nodes[i], host.ran[i]);
-        if (outcome) outcome = std::move(started);
+      for (const std::string& node : host.nodes) {
+        const Result<void> there = pods().await_containers(node, deadline);
+        const Result<void> started = release_node(substrate_, node);
+        if (outcome) outcome = there ? started : there;
       }
     }
     return as_start_failure(std::move(outcome));
@@ -146,8 +142,15 @@ class StopNode final : public HostFault {
   }
 
  private:
-  Result<void> hurt(const std::string& host, Duration time_to_live) override {
-    return hosts().stop(host, time_to_live);
+  Result<void> hurt(const Host& host, Duration time_to_live) override {
+    for (const std::string& node : host.nodes) hold_down(substrate_, node);
+    Result<void> stopped = hosts().stop(host.name, time_to_live);
+    if (stopped) return {};
+    for (const std::string& node : host.nodes) {
+      if (const auto released = release_node(substrate_, node); !released)
+        stopped = std::move(stopped).context(released.error().message());
+    }
+    return stopped;
   }
   [[nodiscard]] bool is_hurt(const HostReading& reading) const override {
     return reading.processes == 0 && !reading.answers;

@@ -22,59 +22,103 @@ const NodeSpec* find_node(const Substrate& substrate, const std::string& name) {
   return nullptr;
 }
 
-class ProcessFault : public NodeFault {
+// A fault on a node where nothing runs would prove itself without any effect, unless it keeps the node down for longer.
+Result<void> require_running_or_down(Substrate& substrate, const std::string& node) {
+  if (substrate.processes().is_down(node) || !running_processes(substrate, node).empty()) return {};
+  return fail(ErrorKind::kSystem, "nothing runs on {}", node);
+}
+
+// It holds its targets from apply() until undo().
+class HoldingFault : public NodeFault {
  public:
   using NodeFault::NodeFault;
 
- protected:
-  // A harm to a node on which nothing runs would prove itself without having hurt anything.
-  Result<void> remember_running() {
-    for (const std::string& node : request_.targets) {
-      ran_before_.push_back(running_processes(substrate_, node));
-      if (ran_before_.back().empty()) return fail(ErrorKind::kSystem, "nothing runs on {}", node);
-    }
-    return {};
+  Result<void> apply() final {
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(require_running_or_down(substrate_, node));
+    Result<void> done = hold_and_inject();
+    if (done) return done;
+    const Result<void> undone = undo();
+    return undone ? done : std::move(done).context(undone.error().message());
   }
 
   // A node that does not start must not keep the others down.
-  Result<void> start_targets() {
+  Result<void> undo() final {
+    const Result<void> removed = remove();
     Result<void> all;
-    for (std::size_t i = 0; i < ran_before_.size(); ++i) {
-      Result<void> started = start_again(substrate_, request_.targets[i], ran_before_[i]);
+    for (const std::string& node : request_.targets) {
+      Result<void> started = release_node(substrate_, node);
       if (all || (!started && started.error().kind() == ErrorKind::kHarness)) all = std::move(started);
     }
-    return as_start_failure(std::move(all));
+    return removed ? as_start_failure(std::move(all)) : removed;
   }
 
-  [[nodiscard]] const std::vector<std::vector<std::string>>& ran_before() const { return ran_before_; }
-
  private:
-  std::vector<std::vector<std::string>> ran_before_;
+  virtual Result<void> hold_and_inject() = 0;
+  virtual Result<void> remove() { return {}; }
 };
 
-class Kill final : public ProcessFault {
- public:
-  using ProcessFault::ProcessFault;
-
-  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
-
-  Result<void> apply() override {
-    CHAMBER_CHECK(remember_running());
-    for (const std::string& node : request_.targets) {
-      died_.push_back(substrate_.processes().processes_in(node));
-      CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
-    }
+// Kubernetes restarts a team's container during the fault. It is then frozen, or its pod refuses all traffic.
+Result<void> verify_down(Substrate& substrate, const std::string& node) {
+  const NodeSpec* const spec = find_node(substrate, node);
+  if (spec == nullptr || !spec->found) {
+    const std::vector<std::string> running = running_processes(substrate, node);
+    if (running.empty()) return {};
+    return fail(ErrorKind::kSystem, "{} runs {} again", node, fmt::join(running, ", "));
+  }
+  if (spec->ports.empty() || substrate.links() == nullptr || !substrate.processes().stopped_in(node).empty()) return {};
+  if (!substrate.links()->connect_time("harness", node, spec->ports.front().number, Deadline::in(milliseconds(100))))
     return {};
+  return fail(ErrorKind::kSystem, "{} accepts connections again", node);
+}
+
+class EndingFault : public HoldingFault {
+ public:
+  using HoldingFault::HoldingFault;
+
+  [[nodiscard]] std::vector<std::string> restarted() const final { return request_.targets; }
+
+  Result<void> verify_in_effect() final {
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(verify_down(substrate_, node));
+    return {};
+  }
+
+ protected:
+  void hold_targets() {
+    for (const std::string& node : request_.targets) {
+      hold_down(substrate_, node);
+      died_[node] = substrate_.processes().processes_in(node);
+    }
+  }
+
+  Result<void> kill_targets() {
+    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
+    return {};
+  }
+
+  Result<std::string> prove_gone(const std::string& node) {
+    const auto left = substrate_.processes().processes_in(node);
+    if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
+    return died_[node].empty() ? node + ": stays down" : fmt::format("{}: {} gone", node, fmt::join(died_[node], ", "));
+  }
+
+ private:
+  std::map<std::string, std::vector<std::string>> died_;
+};
+
+class Kill final : public EndingFault {
+ public:
+  using EndingFault::EndingFault;
+
+  Result<void> hold_and_inject() override {
+    hold_targets();
+    return kill_targets();
   }
 
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
-    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
-      const std::string& node = request_.targets[i];
-      const auto left = substrate_.processes().processes_in(node);
-      if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
+    for (const std::string& node : request_.targets) {
+      proof += (proof.empty() ? "" : "; ") + CHAMBER_TRY(prove_gone(node));
       const NodeSpec* const spec = find_node(substrate_, node);
-      proof += fmt::format("{}{}: {} gone", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "));
       if (spec == nullptr || spec->ports.empty() || substrate_.links() == nullptr) continue;
       const PortSpec& port = spec->ports.front();
       // The kernel closes a killed process's sockets a moment after the process is gone.
@@ -91,11 +135,6 @@ class Kill final : public ProcessFault {
     }
     return proof;
   }
-
-  Result<void> undo() override { return start_targets(); }
-
- private:
-  std::vector<std::vector<std::string>> died_;
 };
 
 // Those of "412 postgres", … that run this program; all of them when no program is named.
@@ -107,11 +146,11 @@ std::vector<std::string> running_program(std::vector<std::string> processes, con
   return processes;
 }
 
-class Crash final : public ProcessFault {
+class Crash final : public NodeFault {
  public:
   // `is_restarted`: something outside the targets restarts their server.
   Crash(ActionRequest request, Substrate& substrate, bool is_restarted)
-      : ProcessFault(std::move(request), substrate), is_restarted_(is_restarted) {}
+      : NodeFault(std::move(request), substrate), is_restarted_(is_restarted) {}
 
   Result<void> apply() override {
     if (program().empty()) return fail(ErrorKind::kInput, "crash: a program is needed");
@@ -165,43 +204,58 @@ MadeAction make_crash(const ActionRequest& request, Platform& platform) {
   return std::make_unique<Crash>(request, platform.substrate(), std::ranges::all_of(request.targets, is_a_service));
 }
 
-class Pause final : public ProcessFault {
+class Pause final : public HoldingFault {
  public:
-  using ProcessFault::ProcessFault;
-
-  Result<void> apply() override {
-    CHAMBER_CHECK(remember_running());
-    return send(SIGSTOP);
-  }
+  using HoldingFault::HoldingFault;
 
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof;
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(eventually({.what = "every process of " + node + " to be frozen",
-                                .deadline = Deadline::in(std::chrono::seconds(2)),
-                                .stop = stop},
-                               [&]() -> Result<void> {
-                                 const auto standing = substrate_.processes().stopped_in(node);
-                                 const auto all = running_program(substrate_.processes().processes_in(node), program());
-                                 if (!all.empty() && standing.size() == all.size()) return {};
-                                 return fail(ErrorKind::kSystem, "{} of {} are frozen", standing.size(), all.size());
-                               }));
-      proof += fmt::format("{}{}: {} stopped", proof.empty() ? "" : "; ", node,
-                           fmt::join(substrate_.processes().stopped_in(node), ", "));
+      const Wait wait{"every process of " + node + " to be frozen", Deadline::in(std::chrono::seconds(2)), stop};
+      CHAMBER_CHECK(eventually(wait, [&]() -> Result<void> {
+        const auto frozen = frozen_in(node);
+        const auto all = running_program(substrate_.processes().processes_in(node), program());
+        if (frozen.size() != all.size() || (all.empty() && !substrate_.processes().is_down(node)))
+          return fail(ErrorKind::kSystem, "{} of {} are frozen", frozen.size(), all.size());
+        proof += fmt::format("{}{}: {}{}", proof.empty() ? "" : "; ", node, fmt::join(frozen, ", "),
+                             all.empty() ? "stays down" : " stopped");
+        return {};
+      }));
     }
     return proof;
   }
 
-  Result<void> undo() override { return send(SIGCONT); }
-
- private:
-  Result<void> send(int number) {
+  Result<void> verify_in_effect() override {
     for (const std::string& node : request_.targets) {
-      CHAMBER_CHECK(program().empty() ? substrate_.processes().signal_all(node, number)
-                                      : substrate_.processes().signal_program(node, program(), number));
+      if (!frozen_in(node).empty()) continue;
+      if (!substrate_.processes().is_down(node)) return fail(ErrorKind::kSystem, "nothing on {} is frozen", node);
+      CHAMBER_CHECK(verify_down(substrate_, node));
     }
     return {};
   }
+
+ private:
+  [[nodiscard]] std::vector<std::string> frozen_in(const std::string& node) const {
+    return running_program(substrate_.processes().stopped_in(node), program());
+  }
+
+  Result<void> hold_and_inject() override {
+    for (const std::string& node : request_.targets) substrate_.processes().hold(node);
+    for (const std::string& node : request_.targets)
+      CHAMBER_CHECK(substrate_.processes().pause(paused_.emplace_back(node), program()));
+    return {};
+  }
+
+  Result<void> remove() override {
+    Result<void> all;
+    for (const std::string& node : std::exchange(paused_, {})) {
+      Result<void> resumed = substrate_.processes().resume(node, program());
+      if (all) all = std::move(resumed);
+    }
+    return all;
+  }
+
+  std::vector<std::string> paused_;
 };
 
 std::string numbers(const PowerLoss& loss) {
@@ -213,27 +267,17 @@ std::string numbers(const PowerLoss& loss) {
 }
 
 // Its packets vanish before it dies: a host without power sends no reset to whom it was talking with.
-class LosePower final : public ProcessFault {
+class LosePower final : public EndingFault {
  public:
-  using ProcessFault::ProcessFault;
-
-  Result<void> apply() override {
-    CHAMBER_CHECK(remember_running());
-    Result<void> done = cut_power();
-    if (done) return done;
-    const Result<void> brought_back = undo();
-    return brought_back ? done : brought_back;
-  }
+  using EndingFault::EndingFault;
 
   // That the files are as the disk has them the substrate has seen by reading every one of them.
   Result<std::string> prove(const std::stop_token&) override {
     std::string proof;
     for (std::size_t i = 0; i < request_.targets.size(); ++i) {
       const std::string& node = request_.targets[i];
-      const auto left = substrate_.processes().processes_in(node);
-      if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, fmt::join(left, ", "));
-      proof += fmt::format("{}{}: {} gone, {}", proof.empty() ? "" : "; ", node, fmt::join(died_[i], ", "),
-                           numbers(losses_[i]));
+      proof += (proof.empty() ? "" : "; ") + CHAMBER_TRY(prove_gone(node));
+      proof += ", " + numbers(losses_.at(i));
       const NodeSpec* const spec = find_node(substrate_, node);
       if (spec == nullptr || spec->ports.empty() || substrate_.links() == nullptr) continue;
       const auto answer = substrate_.links()->connect_time("harness", node, spec->ports.front().number,
@@ -247,23 +291,16 @@ class LosePower final : public ProcessFault {
     return proof;
   }
 
-  Result<void> undo() override {
-    CHAMBER_CHECK(join());
-    return start_targets();
-  }
-
-  [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
-
  private:
   // Everywhere at once, before any disk is looked at.
-  Result<void> cut_power() {
+  Result<void> hold_and_inject() override {
+    hold_targets();
     if (substrate_.disks() == nullptr) {
       return fail(ErrorKind::kHarness, "substrate {} can't cut the power of {}", substrate_.name(),
                   request_.targets.front());
     }
     CHAMBER_CHECK(part());
-    for (const std::string& node : request_.targets) died_.push_back(substrate_.processes().processes_in(node));
-    for (const std::string& node : request_.targets) CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));
+    CHAMBER_CHECK(kill_targets());
     for (const std::string& node : request_.targets) {
       losses_.push_back(
           CHAMBER_TRY(substrate_.disks()->lose_power(node, {request_.get_or("keeps", 0.0), request_.seed})));
@@ -283,13 +320,12 @@ class LosePower final : public ProcessFault {
     return {};
   }
 
-  Result<void> join() {
+  Result<void> remove() override {
     for (const LinkFaultId cut : cuts_) CHAMBER_CHECK(substrate_.links()->remove(cut));
     cuts_.clear();
     return {};
   }
 
-  std::vector<std::vector<std::string>> died_;
   std::vector<PowerLoss> losses_;
   std::vector<LinkFaultId> cuts_;
 };
@@ -315,23 +351,22 @@ Result<void> await_end(Substrate& substrate, const std::string& node, const std:
   return substrate.processes().wait_ended(node, process, Deadline::in(kGrace));
 }
 
-class Restart final : public ProcessFault {
+class Restart final : public NodeFault {
  public:
-  using ProcessFault::ProcessFault;
+  using NodeFault::NodeFault;
 
   [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
 
   Result<void> apply() override {
-    CHAMBER_CHECK(remember_running());
-    for (std::size_t i = 0; i < request_.targets.size(); ++i) {
-      const std::string& node = request_.targets[i];
-      const Duration grace = CHAMBER_TRY(grace_of(substrate_, node));
+    for (const std::string& node : request_.targets) {
+      if (running_processes(substrate_, node).empty()) return fail(ErrorKind::kSystem, "nothing runs on {}", node);
+    }
+    for (const std::string& node : request_.targets) {
+      hold_down(substrate_, node);
       before_.push_back(substrate_.processes().processes_in(node));
-      for (const std::string& process : ran_before()[i])
-        CHAMBER_CHECK(substrate_.processes().signal(node, process, SIGTERM));
-      for (const std::string& process : ran_before()[i]) CHAMBER_CHECK(await_end(substrate_, node, process, grace));
-      CHAMBER_CHECK(substrate_.processes().signal_all(node, SIGKILL));  // what its processes left behind
-      CHAMBER_CHECK(start_again(substrate_, node, ran_before()[i]));
+      const Result<void> ended = shut_down(node);
+      CHAMBER_CHECK(release_node(substrate_, node));
+      CHAMBER_CHECK(ended);
     }
     return {};
   }
@@ -347,6 +382,10 @@ class Restart final : public ProcessFault {
           return fail(ErrorKind::kSystem, "{} still runs {}", node, process);
         }
       }
+      if (after.empty() && substrate_.processes().is_down(node)) {
+        proof += fmt::format("{}{}: stopped, and another fault keeps it down", proof.empty() ? "" : "; ", node);
+        continue;
+      }
       if (after.empty()) return fail(ErrorKind::kSystem, "nothing runs on {} after its restart", node);
       proof += fmt::format("{}{}: {} replaced by {}", proof.empty() ? "" : "; ", node, fmt::join(before_[i], ", "),
                            fmt::join(after, ", "));
@@ -357,6 +396,14 @@ class Restart final : public ProcessFault {
   Result<void> undo() override { return {}; }
 
  private:
+  Result<void> shut_down(const std::string& node) {
+    const Duration grace = CHAMBER_TRY(grace_of(substrate_, node));
+    const std::vector<std::string> running = running_processes(substrate_, node);
+    for (const std::string& process : running) CHAMBER_CHECK(substrate_.processes().signal(node, process, SIGTERM));
+    for (const std::string& process : running) CHAMBER_CHECK(await_end(substrate_, node, process, grace));
+    return substrate_.processes().signal_all(node, SIGKILL);  // what its processes left behind
+  }
+
   std::vector<std::vector<std::string>> before_;
 };
 

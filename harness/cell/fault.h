@@ -27,6 +27,8 @@ class Fault {
   virtual Result<void> apply() = 0;
   // What was measured, in words. An error says what was measured instead.
   virtual Result<std::string> prove(const std::stop_token& stop) = 0;
+  // Just before the undo of a proven fault. An error says that it has ended early, and withdraws the proof.
+  virtual Result<void> verify_in_effect() { return {}; }
   // Called once after apply() succeeded, also when the run was interrupted. Undoing what has ended by itself is no
   // error.
   virtual Result<void> undo() = 0;

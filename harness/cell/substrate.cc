@@ -68,6 +68,22 @@ Result<void> start_again(Substrate& substrate, std::string_view node, const std:
   return {};
 }
 
+void hold_down(Substrate& substrate, const std::string& node) {
+  substrate.processes().hold(node);
+  substrate.processes().start_after_release(node, running_processes(substrate, node));
+}
+
+Result<void> release_node(Substrate& substrate, const std::string& node) {
+  const std::set<std::string> waiting = substrate.processes().release(node);
+  std::vector<std::string> in_order;
+  for (const NodeSpec& spec : substrate.nodes()) {
+    for (const ProcessSpec& process : spec.processes) {
+      if (spec.name == node && waiting.contains(process.name)) in_order.push_back(process.name);
+    }
+  }
+  return start_again(substrate, node, in_order);
+}
+
 Result<void> still_running(const Substrate& substrate, std::string_view node, std::string_view process) {
   const ProcessState state = substrate.processes().state(node, process);
   if (state.running) return {};

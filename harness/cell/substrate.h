@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,6 +18,7 @@
 #include "harness/cell/parts/clocks.h"
 #include "harness/cell/parts/disks.h"
 #include "harness/cell/parts/dns.h"
+#include "harness/cell/parts/held_processes.h"
 #include "harness/cell/parts/kubernetes.h"
 #include "harness/cell/parts/links.h"
 #include "harness/cell/parts/memories.h"
@@ -62,7 +64,7 @@ class Substrate {
   // may be seen in. Here: all that this process sees, which in a process-id namespace of the cell's own are no others.
   [[nodiscard]] virtual std::vector<pid_t> process_ids() { return seen_processes(); }
 
-  [[nodiscard]] Processes& processes() const { return *inside_.processes; }
+  [[nodiscard]] HeldProcesses& processes() const { return *held_; }
   [[nodiscard]] Files& files() const { return *inside_.files; }
   [[nodiscard]] Commands& commands() const { return *inside_.commands; }
 
@@ -91,18 +93,19 @@ class Substrate {
  protected:
   // For the constructor of a substrate that can reach into its nodes.
   void offer(Processes& with_processes, Files& with_files, Commands& with_commands) {
-    inside_ = {&with_processes, &with_files, &with_commands};
+    held_ = std::make_unique<HeldProcesses>(with_processes);
+    inside_ = {&with_files, &with_commands};
   }
 
  private:
   Processes no_processes_;
   Files no_files_;
   Commands no_commands_;
+  std::unique_ptr<HeldProcesses> held_ = std::make_unique<HeldProcesses>(no_processes_);
   struct {
-    Processes* processes;
     Files* files;
     Commands* commands;
-  } inside_{&no_processes_, &no_files_, &no_commands_};
+  } inside_{&no_files_, &no_commands_};
 };
 
 // Of what a substrate published, by name: 127.0.0.1 and the port. kHarness for a name that it did not publish.
@@ -118,6 +121,11 @@ Result<void> ensure_running(Substrate& substrate, std::string_view node, std::st
 // Starts again what ran on a node, side-cars first. What lacks a file that a side-car has yet to write is left to the
 // node's recovery (Component::recover), which comes after.
 Result<void> start_again(Substrate& substrate, std::string_view node, const std::vector<std::string>& processes);
+
+// Holds the node for a fault that ends all of its processes.
+void hold_down(Substrate& substrate, const std::string& node);
+// Ends a hold. After the last one, it starts what the faults have ended.
+Result<void> release_node(Substrate& substrate, const std::string& node);
 
 // kHarness with the log's tail when the process has ended, success while it runs: for readiness waits, so that an early
 // exit is noticed at once instead of at the deadline.

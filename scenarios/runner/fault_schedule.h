@@ -1,5 +1,4 @@
-// Carries out the faults of a plan at their times: resolve, apply, prove, wait, undo, recover; each step in the
-// history.
+// Starts the faults of a plan at their times, each in its own thread, and resolves their targets.
 #pragma once
 
 #include <atomic>
@@ -12,10 +11,9 @@
 #include <thread>
 #include <vector>
 
-#include "chaos/fault.h"
-#include "chaos/hurt_nodes.h"
 #include "harness/base/random.h"
 #include "harness/history/recorder.h"
+#include "scenarios/runner/fault_injection.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/runner.h"
 
@@ -31,7 +29,7 @@ class FaultSchedule {
   // Waits for the last to be undone and its nodes to do their work again. kHarness names what could not be undone.
   Result<std::vector<FaultOutcome>> finish();
   // The nodes that did not recover from a fault. After finish().
-  [[nodiscard]] const std::set<std::string>& given_up() const { return given_up_; }
+  [[nodiscard]] std::set<std::string> given_up() const { return states_.given_up(); }
   // What is on now, for people. Any thread.
   [[nodiscard]] std::vector<std::string> under_way() const;
   // How long the scenario's clock has stood still so far (FaultSpec::stops_clock). Any thread.
@@ -56,33 +54,21 @@ class FaultSchedule {
   Result<void> carry_out(const language::FaultEntry& entry, std::size_t index);
   // After this a fault that has to wait is not worth starting.
   [[nodiscard]] Instant latest_start(const language::FaultEntry& entry) const;
-  Result<void> inject(const language::FaultEntry& entry, Chosen& chosen, FaultOutcome& outcome);
-  Result<void> hurt(const language::FaultEntry& entry, Fault& fault, const std::vector<std::string>& nodes,
-                    FaultOutcome& outcome);
   // Resolved anew at each call, with the same draws.
   Result<Chosen> resolve(const language::FaultEntry& entry, std::size_t index);
-  // Nothing when the fault is not to be; why is in the history.
-  std::optional<Chosen> choose(const language::FaultEntry& entry, std::size_t index);
-  // The fault of an entry with its targets resolved; kUnavailable and kInput mean that it can't be done now.
-  Result<std::unique_ptr<Fault>> make(const language::FaultEntry& entry, const std::vector<std::string>& nodes,
-                                      Random& random);
-  void not_done(const std::string& subject, const Error& why, Instant started = now(), bool may_be_done = false);
-  // After an error of apply(), which was called at `started`.
-  void not_completed(const language::FaultEntry& entry, const Fault& fault, const Error& why, Instant started);
+  // Waits until the nodes can take the fault, and enters it in their states.
+  Result<Chosen> choose(const language::FaultEntry& entry, std::size_t index);
   void tell(const std::string& text);
-  void found(const language::FaultEntry& entry, const std::string& subject, const std::vector<Finding>& findings);
-  // Undoes it and sees that its nodes do their work again; what to note at the fault's end.
-  Result<std::string> undo(Fault& fault);
+  void show(const std::string& subject, bool is_on);
 
   const RunRequest& request_;
   Recorder& recorder_;
   RoleWatch& roles_;
   Instant begin_;
-  Duration recovery_;  // for a restarted node
-  HurtNodes hurt_;
+  NodeStates states_;
+  InjectionContext context_;
   mutable std::mutex mutex_;
   std::vector<std::string> under_way_;
-  std::set<std::string> given_up_;
   mutable std::mutex clock_mutex_;
   Duration postponed_{};
   std::optional<Instant> stopped_since_;

@@ -1,0 +1,192 @@
+#include "scenarios/runner/fault_injection.h"
+
+#include "chaos/fault.h"
+#include "chaos/faults/start_failure.h"
+#include "harness/base/eventually.h"
+#include "harness/check/exemptions.h"
+#include "harness/check/noise/injected_delay.h"
+#include "harness/check/noise/no_server.h"
+#include "harness/check/run_facts.h"
+#include "scenarios/runner/affected_loads.h"
+#include "scenarios/runner/broken_parts.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+// Beyond the fault's own end, so that undoing it in time is what normally ends it.
+constexpr Duration kTimeToLiveSlack = std::chrono::seconds(5);
+
+// The language's values without the language.
+struct ToActionValue {
+  ActionValue operator()(bool value) const { return value; }
+  ActionValue operator()(std::int64_t value) const { return value; }
+  ActionValue operator()(double value) const { return value; }
+  ActionValue operator()(Duration value) const { return value; }
+  ActionValue operator()(const document::Rate& value) const { return value.per_second(); }
+  ActionValue operator()(const document::Percentage& value) const { return value.fraction(); }
+  ActionValue operator()(const document::ByteSize& value) const { return static_cast<std::int64_t>(value.bytes); }
+  ActionValue operator()(const std::string& value) const { return value; }
+  ActionValue operator()(const language::Budget& value) const { return value.fixed; }
+};
+
+bool is_of_servers(const Error& error) {
+  return error.kind() == ErrorKind::kUnavailable || error.kind() == ErrorKind::kTimeout ||
+         error.kind() == ErrorKind::kSystem;
+}
+
+// Claims to hurt and doesn't: its proof must fail.
+class Harmless final : public Fault {
+ public:
+  explicit Harmless(std::unique_ptr<Fault> claimed) : claimed_(std::move(claimed)) {}
+  [[nodiscard]] std::string describe() const override { return claimed_->describe(); }
+  Result<void> apply() override { return {}; }
+  Result<std::string> prove(const std::stop_token& stop) override { return claimed_->prove(stop); }
+  Result<void> undo() override { return {}; }
+
+ private:
+  std::unique_ptr<Fault> claimed_;
+};
+
+}  // namespace
+
+TargetContext target_context(Platform& platform) {
+  return {platform.substrate().nodes(), [&platform](std::string_view role) { return platform.resolve(role); }};
+}
+
+void FaultInjection::record(EventKind kind, const std::string& detail, Instant at) {
+  context_.recorder.event(kind, subject_, detail, at);
+}
+
+void FaultInjection::not_done(const Error& why, Instant started, bool may_be_done) {
+  const std::string text = fmt::format("{}: {}", may_be_done ? "outcome unknown" : "not done", why.message());
+  record(EventKind::kFaultStart, "", started);
+  record(EventKind::kFaultNotProved, may_be_done ? text : why.message());
+  tell(text);
+  // It may have cancelled the recovery from an earlier fault.
+  const std::vector<std::string> lost = context_.states.end(index_, {}, request_.stop);
+  record(EventKind::kFaultEnd, lost.empty() ? "" : fmt::format("{}{}", kNotRecovered, fmt::join(lost, "; ")));
+}
+
+void FaultInjection::not_completed(const Fault& fault, const Error& why, Instant started) {
+  // A request may have been carried out despite a timeout, a closed connection or a server error.
+  const bool may_be_done = why.kind() == ErrorKind::kTimeout || why.kind() == ErrorKind::kUnavailable ||
+                           why.kind() == ErrorKind::kInterrupted;
+  not_done(why, started, may_be_done);
+  if (find_fault(*entry_.kind) != nullptr || request_.stop.stop_requested()) return;
+  // A violation that an action saw before its error still counts.
+  std::vector<Finding> broken = fault.findings();
+  std::erase_if(broken, [](const Finding& finding) { return finding.held; });
+  found(broken);
+}
+
+Result<std::unique_ptr<Fault>> FaultInjection::make(const std::vector<std::string>& nodes, Random& random) {
+  const Duration length = entry_.length ? **entry_.length : Duration::zero();
+  ActionRequest action{.name = *entry_.kind,
+                       .targets = nodes,
+                       .length = length,
+                       .stop = request_.stop,
+                       .time_to_live = length + kTimeToLiveSlack};
+  for (const auto& [name, value] : entry_.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
+  if (effects_of(action.name).on_links && action.values.contains("to")) {
+    const std::string to = CHAMBER_TRY(action.get<std::string>("to"));
+    action.others = CHAMBER_TRY(resolve_other_end(to, nodes, target_context(request_.platform), random));
+  }
+  action.seed = random.next();
+  const ActionDefinition* const fault = find_fault(action.name);
+  return fault == nullptr ? request_.platform.make_action(action) : fault->make(action, request_.platform);
+}
+
+Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& random, FaultOutcome& outcome) {
+  outcome.time_to_live = entry_.end() - *entry_.at + kTimeToLiveSlack;
+  auto made = make(nodes, random);
+  if (!made) {
+    not_done(made.error());
+    // Nobody has the role now, or the like. Anything else is the harness's.
+    return made.error().kind() == ErrorKind::kHarness ? tl::unexpected(made.error()) : Result<void>();
+  }
+  if (breaks_harness(request_.plan, "faults_do_nothing")) made = std::make_unique<Harmless>(std::move(*made));
+  Fault& fault = **made;
+  outcome.resolved = fmt::format("{}", fmt::join(nodes, ", "));
+  subject_ = fault.describe();
+  const Duration round_trip = CHAMBER_TRY(added_round_trip(entry_));
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry_.kind);
+  if (spec != nullptr && spec->only_observes)
+    context_.recorder.event(EventKind::kNote, std::string(kOnlyObserves), subject_);
+  const Instant started = now();
+  if (const Result<void> applied = fault.apply(); !applied) {
+    not_completed(fault, applied.error(), started);
+    return {};
+  }
+  record(EventKind::kFaultStart, "", started);
+  context_.show(subject_, true);
+  outcome.proof = prove_and_wait(fault, nodes, round_trip);
+  record(EventKind::kFaultUndo);
+  Result<std::string> undone = undo(fault, nodes);
+  // When a team's own undo or a server's answer is the cause, the fault is not proven and the examination of the nodes
+  // decides. On somebody else's platform a fault that may still be in place ends the run, as the harness's errors do.
+  if (!undone &&
+      (undone.error().kind() == ErrorKind::kInput || (is_of_servers(undone.error()) && request_.guard == nullptr))) {
+    record(EventKind::kFaultNotProved, undone.error().message());
+    outcome.proof.clear();
+    undone = "not undone: " + undone.error().message();
+  }
+  record(EventKind::kFaultEnd, undone ? *undone : undone.error().message());
+  context_.show(subject_, false);
+  found(fault.findings());
+  if (!undone) return tl::unexpected(undone.error().context("undoing " + subject_));
+  if (*undone != kUndone) tell(*undone);
+  return {};
+}
+
+std::string FaultInjection::prove_and_wait(Fault& fault, const std::vector<std::string>& nodes, Duration round_trip) {
+  const std::vector<NodeSpec>& all = request_.platform.substrate().nodes();
+  const auto proof = fault.prove(request_.stop);
+  const Instant proven_at = now();
+  record(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, proof ? *proof : proof.error().message());
+  if (proof && stops_nodes(entry_)) {
+    for (const std::string& load : loads_that_need(request_.plan, all, nodes))
+      context_.recorder.event(EventKind::kNote, std::string(kNoServerFor) + load, subject_);
+  }
+  tell(proof ? *proof : "not proven: " + proof.error().message());
+  const bool has_lasted = sleep_until(context_.time_of(entry_.end()), request_.stop);  // a stop ends the fault now
+  if (!proof) return "";
+  if (round_trip > Duration::zero()) {
+    const std::string detail = injected_delay_text(round_trip, now() - proven_at);
+    for (const std::string& load : loads_that_connect_to(request_.plan, all, nodes))
+      context_.recorder.event(EventKind::kNote, std::string(kInjectedDelayFor) + load, detail, proven_at);
+  }
+  const Result<void> in_effect = has_lasted ? fault.verify_in_effect().context("it ended early") : Result<void>();
+  if (in_effect) return *proof;
+  record(EventKind::kFaultNotProved, in_effect.error().message());
+  tell("not proven: " + in_effect.error().message());
+  return "";
+}
+
+void FaultInjection::found(const std::vector<Finding>& findings) {
+  for (const Finding& finding : findings) {
+    context_.recorder.event(finding.held ? EventKind::kHeld : EventKind::kBroken, *entry_.kind,
+                            fmt::format("{}: {}", finding.promise, finding.seen));
+    tell(fmt::format("{}: {}: {}", finding.held ? "held" : "BROKEN", finding.promise,
+                     finding.seen.substr(0, finding.seen.find('\n'))));
+  }
+}
+
+Result<std::string> FaultInjection::undo(Fault& fault, const std::vector<std::string>& nodes) {
+  const Result<void> undone = fault.undo();
+  if (!undone && (!is_start_failure(undone.error()) || !is_of_servers(undone.error()))) {
+    context_.states.keep_affected(nodes);
+    for (const std::string& problem : context_.states.end(index_, {}, request_.stop))
+      tell(std::string(kNotRecovered) + problem);
+    return tl::unexpected(undone.error());
+  }
+  // A server that has not started yet still gets its time to recover.
+  if (!undone) context_.recorder.event(EventKind::kNote, "undoing " + subject_, undone.error().message());
+  // A node that does not come back is for the checks to judge, not the end of the run.
+  std::vector<std::string> lost = context_.states.end(index_, fault.restarted(), request_.stop);
+  if (lost.empty()) return std::string(kUndone);
+  if (!undone) lost.push_back(undone.error().message());
+  return fmt::format("{}{}", kNotRecovered, fmt::join(lost, "; "));
+}
+
+}  // namespace chamber

@@ -1,0 +1,62 @@
+// Carries out one fault on its nodes: apply, prove, wait, verify, undo and recover, with each step in the history.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "chaos/node_states.h"
+#include "chaos/target.h"
+#include "harness/base/random.h"
+#include "harness/history/recorder.h"
+#include "scenarios/runner/runner.h"
+
+namespace chamber {
+
+// What the faults of a run share. Any thread.
+struct InjectionContext {
+  const RunRequest& request;
+  Recorder& recorder;
+  NodeStates& states;
+  std::function<Instant(Duration since_begin)> time_of;
+  std::function<void(const std::string& text)> tell;
+  std::function<void(const std::string& subject, bool is_on)> show;
+};
+
+class FaultInjection {
+ public:
+  FaultInjection(const InjectionContext& context, std::size_t index)
+      : context_(context),
+        request_(context.request),
+        index_(index),
+        entry_(request_.plan.faults[index]),
+        subject_(entry_.name()) {}
+
+  // After NodeStates::begin(). Returns when the fault is undone and its nodes have recovered.
+  Result<void> run(const std::vector<std::string>& nodes, Random& random, FaultOutcome& outcome);
+  // Instead of run().
+  void not_done(const Error& why, Instant started = now(), bool may_be_done = false);
+
+ private:
+  // kUnavailable and kInput mean that it cannot be done now.
+  Result<std::unique_ptr<Fault>> make(const std::vector<std::string>& nodes, Random& random);
+  // After an error of apply(), which was called at `started`.
+  void not_completed(const Fault& fault, const Error& why, Instant started);
+  // Until the fault's end. Returns the proof, or nothing.
+  std::string prove_and_wait(Fault& fault, const std::vector<std::string>& nodes, Duration round_trip);
+  // Undoes it and recovers its nodes. Returns the detail of its end.
+  Result<std::string> undo(Fault& fault, const std::vector<std::string>& nodes);
+  void found(const std::vector<Finding>& findings);
+  void record(EventKind kind, const std::string& detail = "", Instant at = now());
+  void tell(const std::string& text) const { context_.tell(subject_ + ": " + text); }
+
+  const InjectionContext& context_;
+  const RunRequest& request_;
+  std::size_t index_;
+  const language::FaultEntry& entry_;
+  std::string subject_;
+};
+
+[[nodiscard]] TargetContext target_context(Platform& platform);
+
+}  // namespace chamber
