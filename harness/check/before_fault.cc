@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/check/windows.h"
+
 namespace chamber {
 namespace {
 
@@ -38,16 +40,15 @@ History history_until(History history, Instant cut, bool keeps_open_writes) {
 // Empty when the fault may be the cause.
 std::string failure_before(const std::vector<std::string>& kinds, const Check& check, const History& history) {
   const bool any_kind = std::ranges::count(kinds, "") > 0;
-  const auto fault = std::ranges::find_if(history.events, [&](const Event& event) {
-    const auto is_its_kind = [&](const std::string& kind) { return has_first_word(event.subject, kind); };
-    return event.kind == EventKind::kFaultStart && (any_kind || std::ranges::any_of(kinds, is_its_kind));
-  });
-  if (fault == history.events.end()) return any_kind ? "" : fmt::format("there was no {}", fmt::join(kinds, " or "));
+  const std::vector<FaultRecord> faults = fault_records(history);
+  const auto fault = std::ranges::find_if(
+      faults, [&](const FaultRecord& one) { return any_kind || std::ranges::count(kinds, one.kind) > 0; });
+  if (fault == faults.end()) return any_kind ? "" : fmt::format("there was no {}", fmt::join(kinds, " or "));
   const auto is_the_check = [&](const char* kind) { return has_first_word(check.name, kind); };
   const bool is_of_data = std::ranges::any_of(kPrefixChecksOfData, is_the_check);
   if (!is_of_data && std::ranges::none_of(kPrefixChecksOfService, is_the_check)) return "";
-  const CheckResult early = check.run(history_until(history, fault->at, is_of_data));
-  return early.judgement == Judgement::kFail ? fmt::format("before {}, {}", fault->subject, early.summary) : "";
+  const CheckResult early = check.run(history_until(history, fault->from, is_of_data));
+  return early.judgement == Judgement::kFail ? fmt::format("before {}, {}", fault->what, early.summary) : "";
 }
 
 }  // namespace

@@ -2,33 +2,21 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
-#include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 
 namespace chamber {
 
-bool only_observes(const History& history, std::string_view fault) {
-  return std::ranges::any_of(history.events, [&](const Event& event) {
-    return event.kind == EventKind::kNote && event.subject == kOnlyObserves && event.detail == fault;
-  });
-}
-
-std::vector<Window> disturbing_faults(const History& history) {
-  std::vector<Window> faults = fault_windows(history);
-  std::set<std::string_view> observing;
-  for (const Event& event : history.events) {
-    if (event.kind == EventKind::kNote && event.subject == kOnlyObserves) observing.insert(event.detail);
-  }
-  std::erase_if(faults, [&](const Window& fault) { return observing.contains(fault.what); });
+std::vector<FaultRecord> disturbing_records(const History& history) {
+  std::vector<FaultRecord> faults = fault_records(history);
+  std::erase_if(faults, [](const FaultRecord& fault) { return fault.only_observes; });
   return faults;
 }
 
-Instant removal_of(const History& history, const Window& fault) {
-  const Event* const undo = event_of(history, fault, EventKind::kFaultUndo);
-  return undo == nullptr ? fault.to : undo->at;
+std::vector<Window> disturbing_faults(const History& history) {
+  const std::vector<FaultRecord> faults = disturbing_records(history);
+  return {faults.begin(), faults.end()};
 }
 
 std::vector<Window> disturbed_periods(const History& history, Duration margin) {

@@ -12,13 +12,9 @@ namespace chamber {
 // The subject of a note whose detail names an action that disturbs nothing, such as vault.watch-certificates.
 inline constexpr std::string_view kOnlyObserves = "only observes";
 
-[[nodiscard]] bool only_observes(const History& history, std::string_view fault);
-
-// fault_windows() without the actions that only observe.
+// fault_records() and fault_windows() without the actions that only observe.
+[[nodiscard]] std::vector<FaultRecord> disturbing_records(const History& history);
 [[nodiscard]] std::vector<Window> disturbing_faults(const History& history);
-
-// When the removal of the fault began. Its window goes on until its nodes have recovered.
-[[nodiscard]] Instant removal_of(const History& history, const Window& fault);
 
 // The disturbing faults and the failovers after them, each with `margin` added at its end. Sorted, without overlaps.
 [[nodiscard]] std::vector<Window> disturbed_periods(const History& history, Duration margin);

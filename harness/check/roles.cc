@@ -77,9 +77,9 @@ std::string no_successor_text(const History& history, const std::string& role, s
 }
 
 // A fault that is done in a moment, such as a crash, is undone right after its proof and sets no deadline.
-Instant failover_deadline(const History& history, const Window& fault, const RolesChangedOptions& options) {
-  const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
-  const Event* const undo = event_of(history, fault, EventKind::kFaultUndo);
+Instant failover_deadline(const FaultRecord& fault, const RolesChangedOptions& options) {
+  const Event* const proof = fault.proof;
+  const Event* const undo = fault.undo;
   const bool lasts = proof != nullptr && undo != nullptr && undo->at - proof->at >= std::chrono::seconds(1);
   return std::min(options.within ? fault.from + *options.within : kNever,
                   lasts && options.before_fault_ends ? fault.to : kNever);
@@ -93,23 +93,19 @@ Duration longest_of(const std::map<const Event*, Duration>& times) {
 
 // A fault, and the first change of the role after its start.
 struct Failover {
-  const Window* fault = nullptr;
+  const FaultRecord* fault = nullptr;
   std::string_view before;
   const Event* change = nullptr;
 
-  // The subject of a fault ends with the nodes that it hits: "kill vault-0, vault-1".
-  [[nodiscard]] bool hits_holder() const {
-    return !before.empty() && (fault->what.ends_with(fmt::format(" {}", before)) ||
-                               fault->what.find(fmt::format(" {},", before)) != std::string::npos ||
-                               fault->what.find(fmt::format(" {} ", before)) != std::string::npos);
-  }
+  [[nodiscard]] bool hits_holder() const { return std::ranges::count(fault->nodes, before) > 0; }
 };
 
 // Where one of the faults before a change hit the role's holder, the others did not cause it and give it no more time.
-std::vector<Failover> failovers_of(const History& history, const std::vector<Window>& faults, const std::string& role) {
+std::vector<Failover> failovers_of(const History& history, const std::vector<FaultRecord>& faults,
+                                   const std::string& role) {
   std::vector<Failover> failovers;
   std::set<const Event*> caused;
-  for (const Window& fault : faults) {
+  for (const FaultRecord& fault : faults) {
     std::string_view before = holder(history, role, fault.from);
     if (before.empty()) {
       const Event* const first = next_holder(history, role, fault.from, "");
@@ -127,7 +123,7 @@ std::vector<Failover> failovers_of(const History& history, const std::vector<Win
 bool lacks_proof(const History& history, const std::vector<Failover>& failovers, const RolesChangedOptions& options) {
   return std::ranges::any_of(history.events, [&](const Event& event) {
     return event.kind == EventKind::kFaultNotProved && std::ranges::none_of(failovers, [&](const Failover& one) {
-             const Instant deadline = failover_deadline(history, *one.fault, options);
+             const Instant deadline = failover_deadline(*one.fault, options);
              const bool missed = one.hits_holder() && (one.change == nullptr || one.change->at > deadline);
              return missed && deadline < event.at && one.fault->what != event.subject;
            });
@@ -136,12 +132,11 @@ bool lacks_proof(const History& history, const std::vector<Failover>& failovers,
 
 // The periods in which a fault keeps the holder from answering that it has the role.
 std::vector<Window> holder_away(const History& history, std::string_view node, const RolesKeptOptions& options) {
-  std::vector<Window> periods = disturbing_faults(history);
-  std::erase_if(periods, [&](const Window& fault) {
-    const auto is_its_kind = [&](const std::string& kind) { return is_of_kind(fault, kind); };
-    return !Failover{&fault, node}.hits_holder() || std::ranges::any_of(options.link_faults, is_its_kind);
-  });
-  for (Window& period : periods) period.to += options.restart;
+  std::vector<Window> periods;
+  for (const FaultRecord& fault : disturbing_records(history)) {
+    if (Failover{&fault, node}.hits_holder() && std::ranges::count(options.link_faults, fault.kind) == 0)
+      periods.push_back({fault.from, fault.to + options.restart, fault.what});
+  }
   return periods;
 }
 
@@ -150,7 +145,7 @@ void doubt_unseen_failovers(const History& history, const std::vector<Failover>&
                             const RolesChangedOptions& options, CheckResult& result) {
   for (const Failover& one : failovers) {
     const std::vector<Window> unknown = unknown_role_periods(history, options.role, one.before);
-    const Instant due = std::min(failover_deadline(history, *one.fault, options), history.complete_until);
+    const Instant due = std::min(failover_deadline(*one.fault, options), history.complete_until);
     std::optional<Window> doubt;
     if (one.change != nullptr && one.change->at <= due) {
       if (result.judgement == Judgement::kPass) doubt = gap_after(history, *one.change, unknown, options.election);
@@ -187,7 +182,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   const std::string& role = options.role;
   CheckResult result;
   result.check = fmt::format("roles_changed {}", role);
-  const std::vector<Window> faults = fault_windows(history);
+  const std::vector<FaultRecord> faults = fault_records(history);
   if (faults.empty()) {
     result.summary = "no fault started";
     return result;
@@ -198,9 +193,9 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   const std::vector<Failover> failovers = failovers_of(history, faults, role);
   bool can_tell = !lacks_proof(history, failovers, options);
   for (const auto& [cause, before, change] : failovers) {
-    const Window& fault = *cause;
+    const FaultRecord& fault = *cause;
     const std::string which = fmt::format("{} at {}", fault.what, history.when(fault.from));
-    can_tell = can_tell && !before.empty() && event_of(history, fault, EventKind::kFaultProved) != nullptr;
+    can_tell = can_tell && !before.empty() && fault.proof != nullptr;
     if (before.empty()) {
       result.evidence.push_back(fmt::format("{}: no node was seen as {}", which, role));
     } else if (change == nullptr) {
@@ -210,7 +205,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
       relapse = fmt::format("{} took over, but then {}", change->detail, vacancy_text(history, *vacancy));
       result.evidence.push_back(fmt::format("{}: {}", which, relapse));
     } else {
-      const bool late = change->at > failover_deadline(history, fault, options);
+      const bool late = change->at > failover_deadline(fault, options);
       if (!late) in_time.insert(change);
       took[change] = change->at - fault.from;
       result.evidence.push_back(fmt::format("{}: {} was {}, then {} from {}{}", which, before, role, change->detail,
@@ -234,7 +229,7 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   }
   // Faults that hit only other nodes did not put the failover to the test.
   const auto hits_others = [](const Failover& one) {
-    return one.change == nullptr && !one.hits_holder() && one.fault->what.find(' ') != std::string::npos;
+    return one.change == nullptr && !one.hits_holder() && !one.fault->nodes.empty();
   };
   can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
   if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;

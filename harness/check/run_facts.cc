@@ -10,23 +10,15 @@
 
 namespace chamber {
 
-const Event* event_of(const History& history, const Window& fault, EventKind kind) {
-  auto event = std::ranges::lower_bound(history.events, fault.from, {}, &Event::at);
-  for (; event != history.events.end() && event->at <= fault.to; ++event) {
-    if (event->kind == kind && event->subject == fault.what) return &*event;
-  }
-  return nullptr;
-}
-
 CheckResult check_faults_proved(const History& history) {
   CheckResult result;
   result.check = "faults proved";
-  const std::vector<Window> faults = fault_windows(history);
+  const std::vector<FaultRecord> faults = fault_records(history);
   std::size_t proved = 0;
-  for (const Window& fault : faults) {
+  for (const FaultRecord& fault : faults) {
     // A proof is withdrawn when it still holds after the fault was undone.
-    const Event* measurement = event_of(history, fault, EventKind::kFaultNotProved);
-    if (measurement == nullptr) measurement = event_of(history, fault, EventKind::kFaultProved);
+    const Event* measurement = fault.disproof;
+    if (measurement == nullptr) measurement = fault.proof;
     if (measurement == nullptr) {
       result.evidence.push_back(fmt::format("{} at {}: was not measured", fault.what, history.when(fault.from)));
       continue;

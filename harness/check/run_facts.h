@@ -13,9 +13,6 @@
 
 namespace chamber {
 
-// Null when the fault has no such event.
-[[nodiscard]] const Event* event_of(const History& history, const Window& fault, EventKind kind);
-
 // Every fault that started was proven by measurement. No fault at all: inconclusive.
 [[nodiscard]] CheckResult check_faults_proved(const History& history);
 

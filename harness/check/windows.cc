@@ -1,7 +1,13 @@
 #include "harness/check/windows.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
+#include <deque>
+#include <set>
+#include <sstream>
+#include <utility>
 
 #include "harness/check/exemptions.h"
 #include "harness/check/service/window_index.h"
@@ -10,6 +16,28 @@ namespace chamber {
 namespace {
 
 constexpr std::array<std::string_view, 3> kWhenNames = {"always", "no_fault", "during_fault"};
+
+// Without a note, the subject has the kind and the nodes: "partition vault-0, vault-1 (in)".
+FaultRecord fault_of(const Event& event, const Event* note) {
+  FaultRecord fault{{event.at, kNever, event.subject}};
+  std::istringstream words(note == nullptr ? event.subject : note->detail);
+  if (std::size_t index = 0; note != nullptr && words >> index) fault.index = index;
+  words >> fault.kind;
+  for (std::string word; words >> word;) {
+    fault.nodes.push_back(word.substr(0, word.find(',')));
+    if (!word.ends_with(',')) break;
+  }
+  return fault;
+}
+
+using FaultStep = const Event* FaultRecord::*;
+
+FaultStep step_of(EventKind kind) {
+  if (kind == EventKind::kFaultProved) return &FaultRecord::proof;
+  if (kind == EventKind::kFaultNotProved) return &FaultRecord::disproof;
+  if (kind == EventKind::kFaultUndo) return &FaultRecord::undo;
+  return kind == EventKind::kFaultEnd ? &FaultRecord::end : nullptr;
+}
 
 }  // namespace
 
@@ -34,20 +62,45 @@ std::optional<Instant> load_start(const History& history, std::string_view workl
   return std::nullopt;
 }
 
-std::vector<Window> fault_windows(const History& history) {
-  std::vector<Window> windows;
+std::string fault_note(std::size_t index, const std::string& kind, const std::vector<std::string>& nodes) {
+  return fmt::format("{} {} {}", index, kind, fmt::join(nodes, ", "));
+}
+
+std::vector<FaultRecord> fault_records(const History& history) {
+  std::vector<FaultRecord> faults;
+  std::map<std::pair<std::optional<std::size_t>, std::string_view>, std::deque<std::size_t>> open;
+  std::set<std::string_view> observing;
+  const Event* note = nullptr;
   for (const Event& event : history.events) {
-    if (event.kind == EventKind::kFaultStart) windows.push_back({event.at, kNever, event.subject});
-    if (event.kind != EventKind::kFaultEnd) continue;
-    const auto open = std::find_if(windows.begin(), windows.end(), [&](const Window& window) {
-      return window.to == kNever && window.what == event.subject;
-    });
-    if (open != windows.end()) open->to = event.at;
+    if (event.kind == EventKind::kNote && event.subject == kFaultNote) note = &event;
+    if (event.kind == EventKind::kNote && event.subject == kOnlyObserves) observing.insert(event.detail);
+    const FaultStep step = step_of(event.kind);
+    if (step == nullptr && event.kind != EventKind::kFaultStart) continue;
+    FaultRecord named = fault_of(event, std::exchange(note, nullptr));
+    std::deque<std::size_t>& alike = open[{named.index, event.subject}];
+    if (step == nullptr) {
+      alike.push_back(faults.size());
+      faults.push_back(std::move(named));
+    } else if (!alike.empty()) {
+      // Without notes, a measurement is of the latest of equal faults, and the earliest ends first.
+      const bool measures = step == &FaultRecord::proof || step == &FaultRecord::disproof;
+      const auto lacks_step = [&](std::size_t one) { return faults[one].*step == nullptr; };
+      const auto earliest = std::ranges::find_if(alike, lacks_step);
+      if (earliest == alike.end()) continue;
+      faults[measures ? *std::find_if(alike.rbegin(), alike.rend(), lacks_step) : *earliest].*step = &event;
+      if (step == &FaultRecord::end) alike.pop_front();
+    }
   }
-  for (Window& window : windows) {
-    if (window.to == kNever) window.to = std::max(window.from, history.complete_until);
+  for (FaultRecord& fault : faults) {
+    fault.to = fault.end == nullptr ? std::max(fault.from, history.complete_until) : fault.end->at;
+    fault.only_observes = observing.contains(fault.what);
   }
-  return windows;
+  return faults;
+}
+
+std::vector<Window> fault_windows(const History& history) {
+  const std::vector<FaultRecord> faults = fault_records(history);
+  return {faults.begin(), faults.end()};
 }
 
 std::vector<const Operation*> operations_of(const History& history, std::string_view workload, When when,

@@ -27,7 +27,30 @@ struct Window {
   return fault.what == kind || fault.what.starts_with(kind + " ");
 }
 
-// One for each fault, by start: from its start to its end, or to the end of the history when it never ended.
+// The subject of a note that stands just before each event of a fault, with the same time. Two faults can have the same
+// subject, so the detail says which one it is.
+inline constexpr std::string_view kFaultNote = "fault record";
+[[nodiscard]] std::string fault_note(std::size_t index, const std::string& kind, const std::vector<std::string>& nodes);
+
+// What a fault did. Its window is from its start until its nodes had recovered, or to the end of the history.
+struct FaultRecord : Window {
+  std::optional<std::size_t> index = {};  // in the plan; unknown up to version 0.6.0
+  std::string kind = {};
+  std::vector<std::string> nodes = {};
+  bool only_observes = false;
+  // These point into the history, and are null for a step that did not happen.
+  const Event* proof = nullptr;
+  const Event* disproof = nullptr;  // it took no effect, or its proof was withdrawn
+  const Event* undo = nullptr;
+  const Event* end = nullptr;
+
+  // When its removal began.
+  [[nodiscard]] Instant removal() const { return undo == nullptr ? to : undo->at; }
+};
+
+// By start. Only this function pairs the events of faults.
+[[nodiscard]] std::vector<FaultRecord> fault_records(const History& history);
+// Their windows alone.
 [[nodiscard]] std::vector<Window> fault_windows(const History& history);
 
 // When the load of a workload began; nothing when the history doesn't say.

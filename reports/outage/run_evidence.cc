@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "fixtures/registry/services.h"
+#include "harness/check/windows.h"
 #include "reports/run/report.h"
 #include "reports/run/server_logs.h"
 #include "scenarios/words/words.h"
@@ -22,18 +23,17 @@ std::vector<std::string> names_in_event(std::string text) {
   return names;
 }
 
-void add_evidence_of(const Event& event, double at_s, RunEvidence& run) {
-  if (event.kind == EventKind::kRoleChange) run.roles[event.subject].push_back({at_s, names_in_event(event.detail)});
-  if (event.kind == EventKind::kFaultStart) {
-    const std::string kind = event.subject.substr(0, event.subject.find(' '));
-    run.faults.push_back({event.subject, kind, names_in_event(event.subject.substr(kind.size())), at_s});
+void add_roles_and_faults(const History& history, RunEvidence& run) {
+  const auto time_of = [&](Instant at) { return seconds(at - history.origin); };
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kRoleChange)
+      run.roles[event.subject].push_back({time_of(event.at), names_in_event(event.detail)});
   }
-  if (event.kind != EventKind::kFaultUndo && event.kind != EventKind::kFaultEnd) return;
-  const auto open = std::ranges::find_if(
-      run.faults, [&](const RunEvidence::Fault& fault) { return fault.end_s > at_s && fault.name == event.subject; });
-  if (open == run.faults.end()) return;
-  open->undo_s = std::min(open->undo_s, at_s);
-  if (event.kind == EventKind::kFaultEnd) open->end_s = at_s;
+  for (const FaultRecord& fault : fault_records(history)) {
+    run.faults.push_back({fault.what, fault.kind, fault.nodes, time_of(fault.from)});
+    if (fault.undo != nullptr || fault.end != nullptr) run.faults.back().undo_s = time_of(fault.removal());
+    if (fault.end != nullptr) run.faults.back().end_s = time_of(fault.to);
+  }
 }
 
 // Each up to the name of a node, if it has one.
@@ -131,7 +131,7 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
     run.failovers[component.name] =
         CHAMBER_TRY(failover_steps_of(component.name, engine == record.engines.end() ? "" : engine->source));
   }
-  for (const Event& event : history.events) add_evidence_of(event, seconds(event.at - history.origin), run);
+  add_roles_and_faults(history, run);
 
   auto skewed = skewed_periods(run);
   const double until_s = seconds(history.complete_until - history.origin);

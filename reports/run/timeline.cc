@@ -9,6 +9,7 @@
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
 #include "harness/check/service/passes.h"
+#include "harness/check/windows.h"
 #include "harness/load/first_failures.h"
 
 namespace chamber {
@@ -72,30 +73,14 @@ std::int64_t bins_to_join(std::int64_t bins, std::int64_t width_ns, Enough&& eno
 
 std::vector<FaultSpan> faults_of(const History& about) {
   std::vector<FaultSpan> faults;
-  // The latest fault of that name that has not ended.
-  const auto open = [&](const std::string& name) -> FaultSpan* {
-    const auto fault = std::find_if(faults.rbegin(), faults.rend(),
-                                    [&](const FaultSpan& one) { return one.name == name && !one.end_s; });
-    return fault == faults.rend() ? nullptr : &*fault;
-  };
-  for (const Event& event : about.events) {
-    const double at = since_s(about.origin, event.at);
-    switch (event.kind) {
-      case EventKind::kFaultStart:
-        faults.push_back({.name = event.subject, .start_s = at, .end_s = {}, .proved = {}, .proof = {}});
-        break;
-      case EventKind::kFaultProved:
-      case EventKind::kFaultNotProved:
-        if (FaultSpan* fault = open(event.subject)) {
-          fault->proved = event.kind == EventKind::kFaultProved;
-          fault->proof = event.detail;
-        }
-        break;
-      case EventKind::kFaultEnd:
-        if (FaultSpan* fault = open(event.subject)) fault->end_s = at;
-        break;
-      default:
-        break;
+  for (const FaultRecord& fault : fault_records(about)) {
+    FaultSpan& span = faults.emplace_back();
+    span.name = fault.what;
+    span.start_s = since_s(about.origin, fault.from);
+    if (fault.end != nullptr) span.end_s = since_s(about.origin, fault.to);
+    if (const Event* const measured = fault.disproof != nullptr ? fault.disproof : fault.proof) {
+      span.proved = fault.disproof == nullptr;
+      span.proof = measured->detail;
     }
   }
   return faults;
@@ -132,7 +117,7 @@ std::vector<Mark> marks_of(const History& about) {
     const bool is_for_a_check = event.subject.starts_with(kDiskUseNote) || event.subject.starts_with(kTestRoundNote) ||
                                 event.subject.starts_with(kHealthyNode) ||
                                 event.subject.starts_with(kComponentOfLoad) || event.subject == kAlertsSeen ||
-                                event.subject.starts_with(load::kFirstFailureNote);
+                                event.subject == kFaultNote || event.subject.starts_with(load::kFirstFailureNote);
     if (event.kind == EventKind::kNote && !is_for_a_check) {
       marks.push_back({at, event.detail.empty() ? event.subject : event.subject + ": " + event.detail});
     }

@@ -55,6 +55,7 @@ TargetContext target_context(Platform& platform) {
 }
 
 void FaultInjection::record(EventKind kind, const std::string& detail, Instant at) {
+  context_.recorder.event(EventKind::kNote, kFaultNote, fault_note(index_, *entry_.kind, nodes_), at);
   context_.recorder.event(kind, subject_, detail, at);
 }
 
@@ -80,17 +81,17 @@ void FaultInjection::not_completed(const Fault& fault, const Error& why, Instant
   found(broken);
 }
 
-Result<std::unique_ptr<Fault>> FaultInjection::make(const std::vector<std::string>& nodes, Random& random) {
+Result<std::unique_ptr<Fault>> FaultInjection::make(Random& random) {
   const Duration length = entry_.length ? **entry_.length : Duration::zero();
   ActionRequest action{.name = *entry_.kind,
-                       .targets = nodes,
+                       .targets = nodes_,
                        .length = length,
                        .stop = request_.stop,
                        .time_to_live = length + kTimeToLiveSlack};
   for (const auto& [name, value] : entry_.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
   if (effects_of(action.name).on_links && action.values.contains("to")) {
     const std::string to = CHAMBER_TRY(action.get<std::string>("to"));
-    action.others = CHAMBER_TRY(resolve_other_end(to, nodes, target_context(request_.platform), random));
+    action.others = CHAMBER_TRY(resolve_other_end(to, nodes_, target_context(request_.platform), random));
   }
   action.seed = random.next();
   const ActionDefinition* const fault = find_fault(action.name);
@@ -98,8 +99,9 @@ Result<std::unique_ptr<Fault>> FaultInjection::make(const std::vector<std::strin
 }
 
 Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& random, FaultOutcome& outcome) {
+  nodes_ = nodes;
   outcome.time_to_live = entry_.end() - *entry_.at + kTimeToLiveSlack;
-  auto made = make(nodes, random);
+  auto made = make(random);
   if (!made) {
     not_done(made.error());
     // Nobody has the role now, or the like. Anything else is the harness's.
@@ -107,7 +109,7 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   }
   if (breaks_harness(request_.plan, "faults_do_nothing")) made = std::make_unique<Harmless>(std::move(*made));
   Fault& fault = **made;
-  outcome.resolved = fmt::format("{}", fmt::join(nodes, ", "));
+  outcome.resolved = fmt::format("{}", fmt::join(nodes_, ", "));
   subject_ = fault.describe();
   const Duration round_trip = CHAMBER_TRY(added_round_trip(entry_));
   const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry_.kind);
@@ -120,9 +122,9 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   }
   record(EventKind::kFaultStart, "", started);
   context_.show(subject_, true);
-  outcome.proof = prove_and_wait(fault, nodes, round_trip);
+  outcome.proof = prove_and_wait(fault, round_trip);
   record(EventKind::kFaultUndo);
-  Result<std::string> undone = undo(fault, nodes);
+  Result<std::string> undone = undo(fault);
   // When a team's own undo or a server's answer is the cause, the fault is not proven and the examination of the nodes
   // decides. On somebody else's platform a fault that may still be in place ends the run, as the harness's errors do.
   if (!undone &&
@@ -139,13 +141,13 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   return {};
 }
 
-std::string FaultInjection::prove_and_wait(Fault& fault, const std::vector<std::string>& nodes, Duration round_trip) {
+std::string FaultInjection::prove_and_wait(Fault& fault, Duration round_trip) {
   const std::vector<NodeSpec>& all = request_.platform.substrate().nodes();
   const auto proof = fault.prove(request_.stop);
   const Instant proven_at = now();
   record(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, proof ? *proof : proof.error().message());
   if (proof && stops_nodes(entry_)) {
-    for (const std::string& load : loads_that_need(request_.plan, all, nodes))
+    for (const std::string& load : loads_that_need(request_.plan, all, nodes_))
       context_.recorder.event(EventKind::kNote, std::string(kNoServerFor) + load, subject_);
   }
   tell(proof ? *proof : "not proven: " + proof.error().message());
@@ -153,7 +155,7 @@ std::string FaultInjection::prove_and_wait(Fault& fault, const std::vector<std::
   if (!proof) return "";
   if (round_trip > Duration::zero()) {
     const std::string detail = injected_delay_text(round_trip, now() - proven_at);
-    for (const std::string& load : loads_that_connect_to(request_.plan, all, nodes))
+    for (const std::string& load : loads_that_connect_to(request_.plan, all, nodes_))
       context_.recorder.event(EventKind::kNote, std::string(kInjectedDelayFor) + load, detail, proven_at);
   }
   const Result<void> in_effect = has_lasted ? fault.verify_in_effect().context("it ended early") : Result<void>();
@@ -172,10 +174,10 @@ void FaultInjection::found(const std::vector<Finding>& findings) {
   }
 }
 
-Result<std::string> FaultInjection::undo(Fault& fault, const std::vector<std::string>& nodes) {
+Result<std::string> FaultInjection::undo(Fault& fault) {
   const Result<void> undone = fault.undo();
   if (!undone && (!is_start_failure(undone.error()) || !is_of_servers(undone.error()))) {
-    context_.states.keep_affected(nodes);
+    context_.states.keep_affected(nodes_);
     for (const std::string& problem : context_.states.end(index_, {}, request_.stop))
       tell(std::string(kNotRecovered) + problem);
     return tl::unexpected(undone.error());

@@ -39,13 +39,13 @@ class FaultInjection {
 
  private:
   // kUnavailable and kInput mean that it cannot be done now.
-  Result<std::unique_ptr<Fault>> make(const std::vector<std::string>& nodes, Random& random);
+  Result<std::unique_ptr<Fault>> make(Random& random);
   // After an error of apply(), which was called at `started`.
   void not_completed(const Fault& fault, const Error& why, Instant started);
   // Until the fault's end. Returns the proof, or nothing.
-  std::string prove_and_wait(Fault& fault, const std::vector<std::string>& nodes, Duration round_trip);
+  std::string prove_and_wait(Fault& fault, Duration round_trip);
   // Undoes it and recovers its nodes. Returns the detail of its end.
-  Result<std::string> undo(Fault& fault, const std::vector<std::string>& nodes);
+  Result<std::string> undo(Fault& fault);
   void found(const std::vector<Finding>& findings);
   void record(EventKind kind, const std::string& detail = "", Instant at = now());
   void tell(const std::string& text) const { context_.tell(subject_ + ": " + text); }
@@ -55,6 +55,7 @@ class FaultInjection {
   std::size_t index_;
   const language::FaultEntry& entry_;
   std::string subject_;
+  std::vector<std::string> nodes_;
 };
 
 [[nodiscard]] TargetContext target_context(Platform& platform);

@@ -51,10 +51,9 @@ Window longest_part_without(const std::vector<Instant>& successes, const Window&
 // By role. Before any fault, only the machine can have cost a component its leader.
 std::map<std::string, std::vector<Window>> leaderless_periods(const History& history) {
   std::map<std::string, std::vector<Window>> periods;
-  bool had_fault = false;
+  const std::vector<Window> faults = fault_windows(history);
   for (const Event& event : history.events) {
-    had_fault = had_fault || event.kind == EventKind::kFaultStart;
-    if (event.kind != EventKind::kRoleChange || !had_fault) continue;
+    if (event.kind != EventKind::kRoleChange || faults.empty() || event.at < faults.front().from) continue;
     if (!event.subject.ends_with(".leader") && !event.subject.ends_with(".primary")) continue;
     std::vector<Window>& of_role = periods[event.subject];
     if (!of_role.empty() && of_role.back().to == kNever) of_role.back().to = event.at;
@@ -83,19 +82,17 @@ NoServer::NoServer(const History& history) {
 }
 
 void NoServer::add_stopped_servers(const History& history) {
-  std::map<std::string_view, std::map<std::string, Instant>> begun;  // by fault and workload
+  const std::vector<FaultRecord> faults = fault_records(history);
   std::set<std::string> not_back;
-  for (const Event& event : history.events) {
-    if (event.kind == EventKind::kNote && event.subject.starts_with(kNoServerFor)) {
-      begun[event.detail][event.subject.substr(kNoServerFor.size())] = event.at;
-    } else if (event.kind == EventKind::kNote && event.subject.starts_with(kNoServerLeftFor)) {
-      not_back.insert(event.subject.substr(kNoServerLeftFor.size()));
-    } else if (event.kind == EventKind::kFaultUndo) {
-      for (const auto& [workload, from] : begun[event.subject]) times_[workload].push_back({from, event.at, ""});
-    } else if (event.kind == EventKind::kFaultEnd) {
-      for (const auto& [workload, from] : std::exchange(begun[event.subject], {})) {
-        if (event.detail.starts_with(kNotRecovered)) not_back.insert(workload);
-      }
+  for (const Event& note : history.events) {
+    if (note.kind != EventKind::kNote) continue;
+    if (note.subject.starts_with(kNoServerLeftFor)) not_back.insert(note.subject.substr(kNoServerLeftFor.size()));
+    if (!note.subject.starts_with(kNoServerFor)) continue;
+    const std::string workload = note.subject.substr(kNoServerFor.size());
+    for (const FaultRecord& fault : faults) {
+      if (fault.what != note.detail || note.at < fault.from || note.at > fault.removal()) continue;
+      if (fault.undo != nullptr) times_[workload].push_back({note.at, fault.undo->at, ""});
+      if (fault.end != nullptr && fault.end->detail.starts_with(kNotRecovered)) not_back.insert(workload);
     }
   }
   for (const std::string& workload : not_back) {

@@ -39,14 +39,14 @@ RecoveryCounts count_from(Instant from, const History& history, const std::vecto
 CheckResult check_recovery(const History& history, const RecoveryOptions& options) {
   CheckResult result;
   result.check = fmt::format("recovery {}", options.workload);
-  const auto undone = std::find_if(history.events.rbegin(), history.events.rend(), [&](const Event& event) {
-    return event.kind == EventKind::kFaultUndo && !only_observes(history, event.subject);
-  });
-  if (undone == history.events.rend()) {
+  Instant lifted = Instant::min();
+  for (const FaultRecord& fault : disturbing_records(history)) {
+    if (fault.undo != nullptr) lifted = std::max(lifted, fault.undo->at);
+  }
+  if (lifted == Instant::min()) {
     result.summary = "no fault was undone";
     return result;
   }
-  const Instant lifted = undone->at;
   const std::vector<const Operation*> load = load_in_order(operations_of(history, options.workload));
   const RecoveryCounts sum = count_from(lifted, history, load, options.slower_than);
   result.operations = sum.all;

@@ -27,11 +27,11 @@ struct Quiet {
 // Stretches after a fault in which none is on, up to the end of the load, that are long enough and have operations.
 std::vector<Quiet> quiet_periods(const History& history, const Operations& load, Duration within) {
   std::vector<Quiet> periods;
-  std::vector<Window> faults = disturbing_faults(history);
-  if (faults.empty()) faults = fault_windows(history);
+  std::vector<FaultRecord> faults = disturbing_records(history);
+  if (faults.empty()) faults = fault_records(history);
   Instant removed;
   for (std::size_t i = 0; i < faults.size() && !load.empty(); ++i) {
-    removed = std::max(removed, removal_of(history, faults[i]));
+    removed = std::max(removed, faults[i].removal());
     const bool fault_is_next = i + 1 < faults.size() && faults[i + 1].from <= load.back()->intended;
     Quiet quiet{removed, fault_is_next ? faults[i + 1].from : load.back()->intended, fault_is_next};
     if (quiet.to - quiet.from <= within) continue;

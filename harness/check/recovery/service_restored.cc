@@ -51,11 +51,10 @@ class Restoration {
 
   // Faults that were never removed count with their start. Without faults it is the start of the load.
   [[nodiscard]] Instant last_fault_removed() const {
-    const auto last = std::find_if(history_.events.rbegin(), history_.events.rend(), [&](const Event& event) {
-      return (event.kind == EventKind::kFaultStart || event.kind == EventKind::kFaultUndo) &&
-             !only_observes(history_, event.subject);
-    });
-    return std::max(load_.front()->intended, last == history_.events.rend() ? Instant::min() : last->at);
+    Instant last = load_.front()->intended;
+    for (const FaultRecord& fault : disturbing_records(history_))
+      last = std::max(last, fault.undo == nullptr ? fault.from : fault.undo->at);
+    return last;
   }
 
   void judge_kind(std::string_view kind, const Tried& operations) {

@@ -28,10 +28,10 @@ void judge_outside_grace(const History& history, const std::vector<StaleRead>& s
 
 void judge_last_reads(const History& history, const std::string& workload, const std::vector<StaleRead>& stale,
                       Duration usual_limit, CheckResult& result) {
-  const std::vector<Window> faults = disturbing_faults(history);
+  const std::vector<FaultRecord> faults = disturbing_records(history);
   if (faults.empty()) return;
   Instant removed = Instant::min();
-  for (const Window& fault : faults) removed = std::max(removed, removal_of(history, fault));
+  for (const FaultRecord& fault : faults) removed = std::max(removed, fault.removal());
   std::map<std::pair<std::uint64_t, std::uint16_t>, const Operation*> last_read;  // by key and node
   Instant first_write = kNever;                                                   // after the faults
   for (const Operation* operation : operations_of(history, workload)) {

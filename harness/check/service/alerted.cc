@@ -79,14 +79,6 @@ std::string text_of(const Alert& alert, const History& history) {
   return fmt::format("{} of {} at {}", alert.name, alert.about, history.when(alert.from));
 }
 
-// Nobody need be told of one that did no harm.
-bool was_not_done(const Window& fault, const History& history) {
-  return std::ranges::any_of(history.events, [&](const Event& event) {
-    return event.kind == EventKind::kFaultNotProved && event.subject == fault.what &&
-           fault.overlaps(event.at, event.at);
-  });
-}
-
 // How one fault was told of.
 struct Told {
   std::optional<Duration> after;    // from its beginning to the first alert
@@ -117,8 +109,8 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
   Duration longest{};
   std::size_t wrong = 0;
   bool too_early = !seen;
-  for (const Window& fault : fault_windows(history)) {
-    if (!is_of_kind(fault, options.fault) || was_not_done(fault, history)) continue;
+  for (const FaultRecord& fault : fault_records(history)) {
+    if (fault.kind != options.fault || fault.disproof != nullptr) continue;
     ++result.operations;
     const Told told = told_of(fault, alerts, options);
     const std::string what = fmt::format("{} at {}", fault.what, history.when(fault.from));

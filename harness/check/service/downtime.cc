@@ -34,12 +34,12 @@ class RequestTimer {
     std::ranges::stable_sort(all, {}, &Operation::start);
     fastest_ = fastest_between(all, Instant::min(), kNever);
     Instant first_fault = kNever;
-    for (const Window& fault : fault_windows(history)) {
+    for (const FaultRecord& fault : fault_records(history)) {
       first_fault = std::min(first_fault, fault.from);
-      const Event* const proof = event_of(history, fault, EventKind::kFaultProved);
+      const Event* const proof = fault.proof;
       if (proof == nullptr || !is_of_kind(fault, "delay")) continue;
       delays_.add(fault);
-      fastest_in_delay_.push_back(fastest_between(all, proof->at, removal_of(history, fault)));
+      fastest_in_delay_.push_back(fastest_between(all, proof->at, fault.removal()));
     }
     for (const Operation* one : all) {
       if (rule.slower_than) break;

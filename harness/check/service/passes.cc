@@ -40,12 +40,8 @@ RecordedRound round_in(const Event& event) {
 // From each fault's proof to the start of its removal.
 std::vector<Window> proven_stretches(const History& history) {
   std::vector<Window> stretches;
-  for (const Event& event : history.events) {
-    if (event.kind == EventKind::kFaultProved) stretches.push_back({event.at, kNever, event.subject});
-    if (event.kind != EventKind::kFaultUndo && event.kind != EventKind::kFaultEnd) continue;
-    const auto open = std::ranges::find_if(
-        stretches, [&](const Window& stretch) { return stretch.to == kNever && stretch.what == event.subject; });
-    if (open != stretches.end()) open->to = event.at;
+  for (const FaultRecord& fault : fault_records(history)) {
+    if (fault.proof != nullptr) stretches.push_back({fault.proof->at, fault.removal(), fault.what});
   }
   return stretches;
 }

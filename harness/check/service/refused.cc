@@ -16,12 +16,9 @@ constexpr std::size_t kShown = 5;
 // From each proof of a fault to the beginning of its undoing.
 std::vector<Window> proven_windows(const History& history) {
   std::vector<Window> windows;
-  for (const Event& proved : history.events) {
-    if (proved.kind != EventKind::kFaultProved) continue;
-    const auto over = std::find_if(history.events.begin(), history.events.end(), [&proved](const Event& event) {
-      return event.kind == EventKind::kFaultUndo && event.subject == proved.subject && event.at >= proved.at;
-    });
-    if (over != history.events.end()) windows.push_back({proved.at, over->at, proved.subject});
+  for (const FaultRecord& fault : fault_records(history)) {
+    if (fault.proof != nullptr && fault.undo != nullptr)
+      windows.push_back({fault.proof->at, fault.undo->at, fault.what});
   }
   return windows;
 }
