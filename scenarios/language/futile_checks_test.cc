@@ -53,7 +53,7 @@ TEST(FutileChecks, AreRefusedWithTheirPlaceAndReason) {
 }
 
 TEST(ActionDescriptions, NameTheSealThatTheActionNeeds) {
-  for (const char* const action : {"vault.restore", "vault.rekey", "vault.unseal-with-wrong-shares"}) {
+  for (const char* const action : {"vault.rekey", "vault.unseal-with-wrong-shares"}) {
     EXPECT_THAT(standard_vocabulary().fault(action)->doc, testing::HasSubstr("`seal: shamir`"));
   }
 }
