@@ -171,5 +171,13 @@ TEST_F(LoadAnyDeathTest, ABinaryFileWithTooManyOperationsIsRefused) {
   EXPECT_EXIT(load_under_cap(folder_ / "history.bin"), testing::ExitedWithCode(2), "This process may use 128 MiB");
 }
 
+TEST_F(LoadAnyDeathTest, ABinaryFileWithEverLongerListsIsRefusedWithItsLimit) {
+  History history;
+  history.payload.resize(5000, 1);
+  for (std::uint32_t length = 1; length <= 5000; ++length) history.operations.emplace_back().payload_size = length;
+  ASSERT_TRUE(save_history(history, folder_ / "history.bin"));
+  EXPECT_EXIT(load_under_cap(folder_ / "history.bin"), testing::ExitedWithCode(2), "more than the limit of 64 MiB");
+}
+
 }  // namespace
 }  // namespace chamber

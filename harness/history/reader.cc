@@ -29,12 +29,17 @@ class Input {
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   // The next `size` bytes, valid until the next call; fewer only at the end of the file.
   virtual Result<std::span<const std::uint8_t>> take(std::size_t size) = 0;
+  virtual Result<void> rewind() = 0;
 };
 
 class MemoryInput : public Input {
  public:
-  explicit MemoryInput(std::span<const std::uint8_t> bytes) : bytes_(bytes), size_(bytes.size()) {}
-  std::uint64_t size() const override { return size_; }
+  explicit MemoryInput(std::span<const std::uint8_t> bytes) : bytes_(bytes), whole_(bytes) {}
+  std::uint64_t size() const override { return whole_.size(); }
+  Result<void> rewind() override {
+    bytes_ = whole_;
+    return {};
+  }
   Result<std::span<const std::uint8_t>> take(std::size_t size) override {
     const auto taken = bytes_.first(std::min(size, bytes_.size()));
     bytes_ = bytes_.subspan(taken.size());
@@ -43,7 +48,7 @@ class MemoryInput : public Input {
 
  private:
   std::span<const std::uint8_t> bytes_;
-  std::uint64_t size_;
+  std::span<const std::uint8_t> whole_;
 };
 
 class FileInput : public Input {
@@ -58,6 +63,10 @@ class FileInput : public Input {
   }
 
   std::uint64_t size() const override { return size_; }
+  Result<void> rewind() override {
+    if (lseek(fd_.get(), 0, SEEK_SET) != 0) return fail_errno(errno, "reading {}", path_.string());
+    return {};
+  }
   Result<std::span<const std::uint8_t>> take(std::size_t size) override {
     buffer_.resize(size);
     std::size_t filled = 0;
@@ -243,7 +252,9 @@ History Assembler::finish(std::uint64_t offset, std::string_view damage) {
   return std::move(history_);
 }
 
-Result<History> read_all(Input& input, const Visitor& visit) {
+// An error of `after_block` ends the reading.
+Result<History> read_all(Input& input, const Visitor& visit,
+                         const std::function<Result<void>()>& after_block = nullptr) {
   Assembler assembler(visit);
   std::uint64_t offset = CHAMBER_TRY(assembler.header(input));
   std::string damage;
@@ -277,6 +288,7 @@ Result<History> read_all(Input& input, const Visitor& visit) {
     } else {
       offset += format::kBlockHeader + length;
     }
+    if (after_block) CHAMBER_CHECK(after_block());
   }
   return assembler.finish(offset, damage);
 }
@@ -307,26 +319,36 @@ void cut(History& history, Instant at) {
   }
 }
 
-Result<History> load(Input& input) {
+// Counting first refuses a history before it takes any memory, and spares the vectors their growth.
+Result<void> reserve_for(Input& input, History& history) {
   constexpr std::size_t kMostWords = std::numeric_limits<std::uint32_t>::max();
+  const std::size_t most_bytes = usable_memory() / 2;  // some checks work on a copy
+  std::size_t operations = 0;
+  std::size_t words = 0;
+  const auto count = [&](const Operation&, std::span<const std::int64_t> payload) {
+    ++operations;
+    words += payload.size();
+  };
+  const auto require_fit = [&]() -> Result<void> {
+    if (operations * sizeof(Operation) + words * sizeof(std::int64_t) > most_bytes)
+      return history_too_large(fmt::format("its operations take more than the limit of {} MiB", most_bytes >> 20U));
+    if (words <= kMostWords) return {};
+    return fail(ErrorKind::kInput, "its lists have more than the limit of {} elements in all", kMostWords);
+  };
+  CHAMBER_TRY(read_all(input, count, require_fit));
+  CHAMBER_CHECK(require_fit());  // with the operations that never ended
+  history.operations.reserve(operations);
+  history.payload.reserve(words);
+  return input.rewind();
+}
+
+Result<History> load(Input& input) {
   History loaded;
-  bool too_large = false;
-  // A vector that grows is in memory twice.
-  const std::size_t most_bytes = usable_memory() / 2;
-  std::size_t bytes = 0;
+  CHAMBER_CHECK(reserve_for(input, loaded));
   History rest = CHAMBER_TRY(read_all(input, [&](const Operation& operation, std::span<const std::int64_t> payload) {
-    if (payload.size() > kMostWords - loaded.payload.size()) too_large = true;
-    bytes += sizeof operation + payload.size_bytes();
-    if (too_large || bytes > most_bytes) return;
     loaded.operations.push_back(operation);
     if (!payload.empty()) loaded.set_payload(loaded.operations.back(), payload);
   }));
-  if (bytes > most_bytes) {
-    return history_too_large(
-        fmt::format("its operations take {} MiB, more than the limit of {} MiB", bytes >> 20U, most_bytes >> 20U));
-  }
-  if (too_large)
-    return fail(ErrorKind::kInput, "more than {} payload words: only scan_history() can read it", kMostWords);
   rest.operations = std::move(loaded.operations);
   rest.payload = std::move(loaded.payload);
   rest.sort();
