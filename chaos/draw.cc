@@ -34,12 +34,12 @@ ProfileRules rules_of(ChaosProfile profile) {
     case ChaosProfile::kCalm:
       return {{std::chrono::seconds(20), std::chrono::seconds(40)},
               {std::chrono::seconds(8), std::chrono::seconds(15)},
-              {std::chrono::seconds(25), std::chrono::seconds(30)},
+              {kShortestQuiet, std::chrono::seconds(30)},
               1};
     case ChaosProfile::kRough:
       return {{std::chrono::seconds(30), std::chrono::seconds(60)},
               {std::chrono::seconds(1), std::chrono::seconds(8)},
-              {std::chrono::seconds(25), std::chrono::seconds(30)},
+              {kShortestQuiet, std::chrono::seconds(30)},
               SIZE_MAX};
   }
   return {};

@@ -66,6 +66,7 @@ struct ChaosRequest {
   std::vector<ChaosComponent> components;
 };
 
+inline constexpr Duration kShortestQuiet = std::chrono::seconds(25);
 // The shortest run with a storm and a quiet period.
 inline constexpr Duration kShortestChaos = std::chrono::minutes(1);
 

@@ -18,15 +18,18 @@
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/long_run.h"
 #include "harness/session/machine_limits.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/progress.h"
+#include "harness/session/real_timing.h"
 #include "harness/session/target.h"
 #include "harness/session/typed.h"
 #include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/chaos_plan.h"
 #include "scenarios/words/words.h"
 
@@ -85,8 +88,12 @@ class Shrinking {
   }
 
  private:
+  static constexpr Duration kTrialAlwaysAllowed = std::chrono::minutes(2);
+
   Result<bool> fails(const std::vector<std::size_t>& kept) {
     const language::Plan plan = with_faults(plan_, kept);
+    // Half of a night would take hours. The search goes on with smaller parts.
+    if (*plan.duration > std::max(until_ - now(), kTrialAlwaysAllowed)) return false;
     const fs::path folder = failed_.folder.string() + fmt::format("-shrink-{:02}", ++trials_);
     progress_.line(
         fmt::format("trial {}: {} of {} faults, {}", trials_, kept.size(), plan_.faults.size(), human(*plan.duration)));
@@ -174,6 +181,33 @@ Result<ChaosPlan> draw_for(const Target& target, ChaosPlanRequest request) {
   return make_chaos_plan(request, language::standard_vocabulary());
 }
 
+Result<void> use_real_times(const Target& target, ChaosPlan& made) {
+  const TeamPlatform platform = CHAMBER_TRY(target.expected_platform(made.plan));
+  made.plan = CHAMBER_TRY(stretched_within_duration(platform, made.plan));
+  if (target.is_attached()) {
+    const Duration longest = CHAMBER_TRY(target.attached())->cluster.file.limits.fault;
+    for (language::FaultEntry& fault : made.plan.faults) {
+      if (fault.length && **fault.length > longest) *fault.length = {longest, document::Source::said("limits.fault")};
+    }
+  }
+  made.schedule = with_times_of(made.plan, made.schedule);
+  return {};
+}
+
+// The schedule comes first, because a refusal may be about one of its faults, or only about this machine.
+Result<int> print_schedule(const ChaosOptions& options, const Target& target, const ChaosPlan& made) {
+  const std::string text = options.common.json ? language::to_json(made.plan).dump(2) + "\n" : describe(made.schedule);
+  std::fputs(text.c_str(), stdout);
+  std::fflush(stdout);
+  const std::string needs =
+      CHAMBER_TRY(admit_long_run(made.plan, target, options.out.empty() ? options.common.runs : options.out));
+  CHAMBER_CHECK(target.require_possible(made.plan));
+  for (const std::string& note : {language::stretch_note(made.plan), needs}) {
+    if (!note.empty()) std::fputs((note + "\n").c_str(), stderr);
+  }
+  return 0;
+}
+
 Result<int> chaos(const ChaosOptions& options) {
   const Target target = CHAMBER_TRY(Target::parse(options.on));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
@@ -193,14 +227,11 @@ Result<int> chaos(const ChaosOptions& options) {
   ChaosPlan made = CHAMBER_TRY(draw_for(target, request));
   const auto omitted = CHAMBER_TRY(omit_impossible_faults(made, target.machine()));
   report_omitted(omitted);
-  if (options.plan_only) {
-    std::fputs(
-        options.common.json ? (language::to_json(made.plan).dump(2) + "\n").c_str() : describe(made.schedule).c_str(),
-        stdout);
-    return 0;
-  }
+  CHAMBER_CHECK(use_real_times(target, made));
+  if (options.plan_only) return print_schedule(options, target, made);
   PlanRun run = run_of(options, made.plan,
                        options.out.empty() ? new_run_path(options.common.runs, *made.plan.name) : options.out);
+  run.keeps_duration = true;
   // On another machine the seed would bring the omitted faults back. A replay has exactly this plan everywhere.
   if (omitted.empty()) run.command = command_line(options, seed);
   const auto end = [&] {
@@ -212,6 +243,8 @@ Result<int> chaos(const ChaosOptions& options) {
   if (!end) return tl::unexpected(end.error());
   keep_results(options.common, end->folder);
   if (end->verdict.overall == Judgement::kFail && shrink_for > Duration::zero() && !interrupted()) {
+    const language::Plan as_run = CHAMBER_TRY(language::load_plan(end->folder / "plan.json"));
+    made.plan.faults.resize(as_run.faults.size());  // the platform may have been slower than its files showed
     CHAMBER_CHECK(Shrinking(options, made.plan, *end, shrink_for).run());
   }
   return end->code;

@@ -19,6 +19,7 @@
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/long_run.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/real_timing.h"
@@ -83,8 +84,12 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
   }
   // A change needs no stretching: its load waits for the rollout.
   if (!run.is_replay && run.change == nullptr) {
-    const std::string before = language::stretch_note(run.plan);
-    run.plan = stretched_for(platform, std::move(run.plan));
+    const std::string before = run.keeps_duration ? "" : language::stretch_note(run.plan);
+    if (run.keeps_duration) {
+      run.plan = CHAMBER_TRY(stretched_within_duration(platform, run.plan));
+    } else {
+      run.plan = stretched_for(platform, std::move(run.plan));
+    }
     const std::string after = language::stretch_note(run.plan);
     if (run.plan.stretch && after != before && run.plan.stretch->factor <= 1) {
       progress.line(after);
@@ -174,6 +179,10 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   }
   const Target target =
       run.change != nullptr ? Target::of_revision(run.on, run.change->platform) : CHAMBER_TRY(Target::parse(run.on));
+  if (run.until.empty()) {
+    const std::string needs = CHAMBER_TRY(admit_long_run(plan, target, run.out.empty() ? run.common.runs : run.out));
+    if (!needs.empty()) progress.line(needs);
+  }
   if (target.is_attached()) return run_attached(run, *CHAMBER_TRY(target.attached()), progress);
   CHAMBER_CHECK(target.require_possible(plan));
   if (target.platform()) stack = CHAMBER_TRY(target.stack_for(plan));

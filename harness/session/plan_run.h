@@ -29,6 +29,7 @@ struct PlanRun {
   bool is_replay = false;    // the plan's times are as they were there already
   std::optional<RunRecord::Platform> platform = {};  // what was found there
   const PlatformChange* change = nullptr;            // the revisions of the platform file that the plan rolls out
+  bool keeps_duration = false;                       // a slower platform gets fewer faults, not a longer load
 };
 
 struct PlanRunEnd {

@@ -6,6 +6,7 @@
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/times/own_limits.h"
 #include "scenarios/language/times/stretch.h"
+#include "scenarios/runner/chaos_plan.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -23,6 +24,22 @@ language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan) 
     if (outage > Duration::zero()) plan = language::outlasting(std::move(plan), outage);
   }
   return plan;
+}
+
+Result<language::Plan> stretched_within_duration(const TeamPlatform& platform, language::Plan plan) {
+  const Duration length = *plan.duration;
+  plan = CHAMBER_TRY(cut_to(stretched_for(platform, plan), length));
+  // The load must also outlast the longest outage that the plan allows.
+  while (true) {
+    const Duration needed = *stretched_for(platform, plan).duration;
+    if (needed <= length) return plan;
+    if (plan.faults.size() <= 1) {
+      return fail(ErrorKind::kInput,
+                  "chaos for {} ends before an outage that this platform may have; write at least {}", human(length),
+                  document::to_text(needed));
+    }
+    plan.faults.pop_back();
+  }
 }
 
 Result<std::vector<std::string>> installed_version_overrides(const Stack& stack, const GivenServers& given,

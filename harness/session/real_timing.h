@@ -15,6 +15,9 @@ struct TeamPlatform;  // harness/session/platform/team_platform.h
 // Stretched for the slowest of the platform's components that it tests.
 [[nodiscard]] language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan);
 
+// The same for a plan of random faults, whose duration stays. It has fewer faults instead.
+[[nodiscard]] Result<language::Plan> stretched_within_duration(const TeamPlatform& platform, language::Plan plan);
+
 // For each version setting that `stack` leaves open, and for which a local cell would not use the pinned version.
 // `only_given` is for kind, whose node image may have the other servers.
 [[nodiscard]] Result<std::vector<std::string>> installed_version_overrides(const Stack& stack,

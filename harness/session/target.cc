@@ -97,11 +97,16 @@ Result<std::string> Target::why_not_on_platform(const language::Plan& plan) cons
   return why_not_on(*foreseen_, plan);
 }
 
-Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const {
+Result<TeamPlatform> Target::expected_platform(const language::Plan& plan) const {
   CHAMBER_CHECK(require_platform());
   TeamPlatform team = is_attached_ ? CHAMBER_TRY(attached())->team() : foreseen_.value_or(TeamPlatform());
   const auto built_in = BuiltInOperator::of(CHAMBER_TRY(language::cell_stack(plan)));
   if (built_in && team.components.empty()) team = CHAMBER_TRY(built_in->foresee());
+  return team;
+}
+
+Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const {
+  const TeamPlatform team = CHAMBER_TRY(expected_platform(plan));
   std::vector<std::string> names;
   for (const FoundComponent* const found : tested_by(team, plan)) {
     const auto lacks_of = find_definition(definitions(), found->component)->adoption->lacks;

@@ -42,6 +42,8 @@ class Target {
   Result<void> require_possible(const language::Plan& plan) const;
   // The part of that which depends on the platform's files alone; empty when it can run the plan, or there is none.
   [[nodiscard]] Result<std::string> why_not_on_platform(const language::Plan& plan) const;
+  // The platform that the plan would meet, as far as that is known without a cell. It may have no components.
+  [[nodiscard]] Result<TeamPlatform> expected_platform(const language::Plan& plan) const;
   // The components, roles and actions of the plan's stack that the platform does not have.
   [[nodiscard]] Result<std::vector<std::string>> lacks(const language::Plan& plan) const;
   // The plan's stack, without the built-in components that the platform is known not to need.

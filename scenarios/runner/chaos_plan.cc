@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/shrink.h"
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/language/where.h"
 
 namespace chamber {
@@ -11,6 +12,10 @@ namespace {
 // Around the faults of a schedule that was made smaller.
 constexpr Duration kGap = std::chrono::seconds(4);
 constexpr Duration kFinalHeal = std::chrono::seconds(30);
+
+Duration stretched_as(const language::Plan& plan, Duration written) {
+  return std::chrono::round<std::chrono::milliseconds>(written * (plan.stretch ? plan.stretch->factor : 1));
+}
 
 Result<std::vector<ChaosComponent>> components_of(const language::ResolvedStack& stack,
                                                   const SubstrateLimits& substrate,
@@ -133,6 +138,40 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   return ChaosPlan{std::move(plan), schedule};
 }
 
+Result<language::Plan> cut_to(language::Plan plan, Duration length) {
+  if (*plan.duration <= length) return plan;
+  plan.duration = {length, document::Source::said("--for")};
+  if (plan.faults.empty()) return plan;
+  const Duration quiet = stretched_as(plan, kShortestQuiet);
+  language::FaultEntry& first = plan.faults.front();
+  const Duration least = *first.at + stretched_as(plan, std::chrono::seconds(5)) + quiet;
+  if (length < least) {
+    return fail(ErrorKind::kInput,
+                "chaos for {} is too short for a fault and a quiet period on this platform; write at least {}. {}",
+                human(length), document::to_text(Duration(std::chrono::ceil<std::chrono::seconds>(least))),
+                language::stretch_note(plan));
+  }
+  if (first.length) first.length->value = std::min(**first.length, length - quiet - *first.at);
+  const auto is_late = [&](const language::FaultEntry& fault) { return fault.end() + quiet > length; };
+  plan.faults.erase(std::ranges::find_if(plan.faults, is_late), plan.faults.end());
+  return plan;
+}
+
+ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn) {
+  if (std::ranges::equal(drawn.faults, plan.faults, {}, &DrawnFault::end, &language::FaultEntry::end)) return drawn;
+  drawn.faults.resize(plan.faults.size());
+  Duration last_end{};
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+    drawn.faults[i].at = *plan.faults[i].at;
+    drawn.faults[i].length = plan.faults[i].end() - *plan.faults[i].at;
+    last_end = std::max(last_end, plan.faults[i].end());
+  }
+  for (QuietPeriod& quiet : drawn.quiet) quiet = {stretched_as(plan, quiet.from), stretched_as(plan, quiet.to)};
+  std::erase_if(drawn.quiet, [&](const QuietPeriod& quiet) { return quiet.to > last_end; });
+  drawn.quiet.push_back({last_end, *plan.duration});
+  return drawn;
+}
+
 language::Plan with_faults(const language::Plan& plan, const std::vector<std::size_t>& kept) {
   language::Plan smaller = plan;
   smaller.faults.clear();
@@ -141,13 +180,13 @@ language::Plan with_faults(const language::Plan& plan, const std::vector<std::si
     smaller.faults.push_back(plan.faults[i]);
     spans.push_back({*plan.faults[i].at, plan.faults[i].end()});
   }
-  const std::vector<Duration> starts = close_gaps(spans, kGap);
+  const std::vector<Duration> starts = close_gaps(spans, stretched_as(plan, kGap));
   Duration end{};
   for (std::size_t i = 0; i < starts.size(); ++i) {
     smaller.faults[i].at.value = starts[i];
     end = std::max(end, smaller.faults[i].end());
   }
-  smaller.duration = {end + kFinalHeal, document::Source::said("so long as its faults need")};
+  smaller.duration = {end + stretched_as(plan, kFinalHeal), document::Source::said("so long as its faults need")};
   return smaller;
 }
 

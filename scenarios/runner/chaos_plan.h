@@ -36,6 +36,13 @@ struct ChaosPlan {
 [[nodiscard]] Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request,
                                                 const language::Vocabulary& vocabulary);
 
+// Ends a stretched plan after `length`, without the faults that leave no final quiet period. The others keep their
+// times, so a seed has the same faults however long it runs. kInput when no fault fits.
+[[nodiscard]] Result<language::Plan> cut_to(language::Plan plan, Duration length);
+
+// The drawn schedule with the times of its plan, after that was stretched and cut.
+[[nodiscard]] ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn);
+
 // The plan with only some of its faults, moved together: for shrinking. `kept` in order.
 [[nodiscard]] language::Plan with_faults(const language::Plan& plan, const std::vector<std::size_t>& kept);
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "scenarios/language/times/stretch.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
@@ -137,6 +138,26 @@ TEST(ChaosPlanOnKind, DrawsFaultsOfPodsToo) {
   std::vector<std::string> kinds;
   for (const DrawnFault& fault : made->schedule.faults) kinds.push_back(fault.kind);
   EXPECT_THAT(kinds, testing::IsSupersetOf({"delete_pod", "delay", "lose_power"}));
+}
+
+TEST(ChaosPlan, AStretchedOneIsCutToItsLengthAndKeepsTheFaultsOfItsSeed) {
+  const ChaosPlan made = make(request()).value();
+  EXPECT_EQ(describe(with_times_of(made.plan, made.schedule)), describe(made.schedule));
+  const language::Plan slow = language::stretched(made.plan, 4, "slow elections");
+  const language::Plan plan = cut_to(slow, minutes(10)).value();
+  EXPECT_EQ(*plan.duration, minutes(10));
+  const ChaosSchedule shown = with_times_of(plan, made.schedule);
+  ASSERT_EQ(shown.faults.size(), plan.faults.size());
+  ASSERT_GT(plan.faults.size(), 5U);
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+    EXPECT_EQ(plan.faults[i].end(), 4 * made.plan.faults[i].end());
+    EXPECT_EQ(shown.faults[i].end(), plan.faults[i].end());
+  }
+  for (const QuietPeriod& quiet : shown.quiet) EXPECT_GE(quiet.to - quiet.from, 4 * kShortestQuiet);
+  EXPECT_EQ(shown.quiet.back().to, minutes(10));
+  EXPECT_EQ(*with_faults(plan, {}).duration, minutes(2));
+  EXPECT_THAT(cut_to(slow, minutes(2)).error().message(), testing::ContainsRegex("at least (140s|2m20s)"));
+  EXPECT_LE(cut_to(slow, std::chrono::seconds(140))->faults.at(0).end(), std::chrono::seconds(40));
 }
 
 }  // namespace

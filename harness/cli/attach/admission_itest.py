@@ -106,12 +106,24 @@ class Admission(unittest.TestCase):
         self.write("clusters", items=[named("main", spec={"instances": 3})])
         self.assertNotIn("postgres.sync", self.expect(0, "postgres.primary", *command))
 
+    def test_chaos_lasts_as_long_as_asked_on_a_slow_platform(self) -> None:
+        self.write("clusters", items=[named("main", spec={"instances": 3, "failoverDelay": 60})])
+        command = ("chaos", "--seed", "1", "--on", "staging.yaml", "--plan-only", "--for")
+        plan = json.loads(self.expect(0, "times as long", *command, "20m", "--json"))["plan"]
+        self.assertEqual(plan["duration"], "20m")
+        schedule = self.expect(0, "quiet until 1200.0s", *command, "20m")
+        self.assertAlmostEqual(float(schedule.split("s")[0]), 5 * plan["stretch"]["factor"], delta=0.1)
+        self.expect(3, "not run: .*lasts 40m.*limits.run", *command, "40m")
+        self.expect(2, "too short.*write at least", *command, "1m")
+        (self.directory / "staging.yaml").write_text(ATTACH_FILE.replace("faults: pod", "faults: pod, limits: {fault: 9s}"))
+        self.assertNotRegex(self.expect(0, "for 9.0s", *command, "20m"), r"for \d\d")
+
     def test_nothing_can_be_run_while_runs_are_blocked(self) -> None:
         self.write("chamber-stop", data={"all": "postgres-1 needs a person"})
         self.expect_refusal("--lift")
 
     def test_a_replay_names_its_cluster_and_is_admitted_again(self) -> None:
-        plan = self.expect(0, "faults", "chaos", "--for", "2m", "--seed", "1", "--on", "staging.yaml", "--plan-only", "--json")
+        plan = self.expect(0, "faults", "chaos", "--for", "5m", "--seed", "1", "--on", "staging.yaml", "--plan-only", "--json")
         (self.directory / "plan.json").write_text(plan)
         self.write("run", substrate="attached", platform={"file": "staging.yaml"})
         self.write_pods("/audit")

@@ -68,6 +68,10 @@ Result<TeamPlatform> BuiltInOperator::foresee() const {
   return kubernetes::rendering::guarded([&]() -> Result<TeamPlatform> {
     TeamPlatform foreseen;
     foreseen.components = kubernetes::recognise(forecast.inventory, forecast.known);
+    for (FoundComponent& component : foreseen.components) {
+      const auto compare_speed = find_definition(definitions(), component.component)->adoption->compare_speed;
+      if (compare_speed != nullptr) compare_speed(component);
+    }
     foreseen.is_built_in = true;
     return foreseen;
   });
