@@ -45,7 +45,7 @@ Result<Report> load_report(const std::filesystem::path& folder) {
   report.plan = load_plan_values(folder / "plan.json");
   const std::filesystem::path history = folder / kHistoryFile;
   const auto read_history = [&]() -> Result<void> {
-    add_history(CHAMBER_TRY(load_history(history).context(history.string())), folder, report);
+    add_history(CHAMBER_TRY(load_history(history)), folder, report);
     return {};
   };
   CHAMBER_CHECK(unless_out_of_memory(history.string(), read_history));
