@@ -6,15 +6,14 @@
 //   configurations:
 //     minimal: {about: …, components: named}
 //
-// A scenario keeps the settings that it writes itself; how many nodes a component has, the environment says: its
-// profile, or a setting {vault: {nodes: 5}}. A team's own file lies over ours.
+// `settings` takes what a scenario's stack takes; matrix/plan/stack_overrides.h applies it. A team's own file lies over
+// ours.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "harness/document/object.h"
 #include "harness/document/scalars.h"
@@ -23,8 +22,8 @@
 namespace chamber::matrix {
 
 using document::Located;
-// component -> setting -> value, as in a scenario's stack.
-using Settings = std::map<std::string, std::map<std::string, std::string>>;
+// As a scenario's stack. It is validated when a matrix uses it, because that needs the vocabulary.
+using Settings = document::Node;
 
 struct Environment {
   Located<std::string> about;
@@ -57,14 +56,5 @@ void put_over(Environments& lower, Environments upper);
 
 // harness/schemas/environments.json as it should be.
 [[nodiscard]] std::string environments_schema();
-
-// What `chamber run --set` changes so that a scenario with this stack runs in that environment and configuration:
-// "stack.profile=minimal", "stack.vault.nodes=1", …
-struct Fitting {
-  std::vector<std::string> overrides;
-  std::string cannot;  // what the vocabulary doesn't know of the settings; empty when it knows all
-};
-[[nodiscard]] Fitting fit(const language::StackEntry& written, const Environment& environment,
-                          const Configuration& configuration, const language::Vocabulary& vocabulary);
 
 }  // namespace chamber::matrix

@@ -148,9 +148,11 @@ Shape<Axes> axes_shape() {
 
 Shape<Matrix> matrix_shape() {
   const Shape<Selector> selector = selector_shape();
-  const Shape<Cover> cover = document::choice<Cover>(
-      "a cover", {{"all", Cover::kAll, "Every allowed combination."},
-                  {"pairwise", Cover::kPairwise, "Every allowed pair of values at least once."}});
+  const Shape<Cover> cover =
+      document::choice<Cover>("a cover", {{"all", Cover::kAll, "Every allowed combination."},
+                                          {"pairwise", Cover::kPairwise, "Every allowed pair of values at least once."},
+                                          {"first-substrate", Cover::kFirstSubstrate,
+                                           "As all, but each scenario only on the first substrate that supports it."}});
   const Shape<Constraint> constraint =
       Object<Constraint>("a constraint")
           .required("if", &Constraint::condition, selector, "Which cases.")

@@ -10,7 +10,7 @@
 //     phase: [complete]                                 # or one on its own: bootstrap, vault-init, …
 //     system: [healthy, broken]                         # broken: as its scenario says (fails_when), which must be
 //     noticed scenario: [failover/*, latency/steady-state]      # a family or a scenario
-//   cover: pairwise                                     # or all
+//   cover: pairwise                                     # or all, first-substrate
 //   exclude:
 //     - {environment: development, scenario: failover/*, because: one node can't fail over}
 //   constraints:
@@ -82,7 +82,7 @@ struct Running {
   Located<bool> share_cells{false};
 };
 
-enum class Cover { kAll, kPairwise };
+enum class Cover { kAll, kPairwise, kFirstSubstrate };
 
 struct Matrix {
   Located<std::string> name;

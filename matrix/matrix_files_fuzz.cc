@@ -8,7 +8,9 @@
 #include "matrix/environment.h"
 #include "matrix/matrix.h"
 #include "matrix/plan/plan.h"
+#include "matrix/plan/stack_overrides.h"
 #include "matrix/result.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::matrix {
 namespace {
@@ -18,7 +20,14 @@ using fuzzing::require;
 
 void check_written_files(std::string_view text) {
   accepted(read_matrix(text, "fuzz.yaml"));
-  accepted(read_environments(text, "fuzz.yaml"));
+  const auto all = read_environments(text, "fuzz.yaml");
+  if (!accepted(all)) return;
+  static const auto kStack = language::stack_shape(language::standard_vocabulary());
+  for (const auto& [name, environment] : all->environments) {
+    const auto layer = read_layer(name, environment.settings, kStack);
+    if (accepted(layer))
+      accepted(check_component_rules({{}, Components::kAll, {*layer}}, language::standard_vocabulary()));
+  }
 }
 
 void check_saved_files(std::string_view text) {

@@ -111,6 +111,7 @@ Shape<CaseResult> case_shape() {
   return one
       .required("interrupted", &C::interrupted, count<int>(), "Attempts that were interrupted; they do not count.")
       .optional("says", &C::says, any_text(), "Digest of its scenario; empty if the plan has none.")
+      .optional("overridden", &C::overridden, texts(), "Each setting that was not applied, with the reason.")
       .required("attempts", &C::attempts, many(attempt_shape()), "");
 }
 
@@ -152,6 +153,7 @@ Shape<MatrixResult> make_result_shape() {
           .required("because", &LeftOut::because, any_text(), "")
           .required("count", &LeftOut::count, count<std::uint64_t>(), "")
           .required("examples", &LeftOut::examples, texts(), "")
+          .optional("scenarios", &LeftOut::scenarios, texts(), "The scenarios among them that have no case at all.")
           .optional("required", &LeftOut::required, many(skipped), "The required cases that --only removed.");
   const Shape<PairCount> pairs = Object<PairCount>("a count of pairs", "Pairs of values of two axes.")
                                      .required("all", &PairCount::all, count<std::uint64_t>(), "")
@@ -271,6 +273,7 @@ CaseResult result_of(const Case& test, std::vector<Attempt> attempts) {
   result.attempts = std::move(attempts);
   result.status = status_of(result.attempts);
   result.says = test.says.value_or("");
+  result.overridden = test.overridden;
   return result;
 }
 

@@ -104,10 +104,11 @@ struct CaseResult {
   std::vector<std::string> values = {};
   bool required = false;
   Status status = Status::kNotRun;
-  std::string why = {};                // of a case that was not run; otherwise the last attempt has it
-  std::vector<Attempt> attempts = {};  // in order; what was interrupted is not among them
-  int interrupted = 0;                 // attempts that the end of the runner cut short; they count for nothing
-  std::string says = {};               // digest of its scenario, as in the plan; empty: not told
+  std::string why = {};                      // of a case that was not run; otherwise the last attempt has it
+  std::vector<Attempt> attempts = {};        // in order; what was interrupted is not among them
+  int interrupted = 0;                       // attempts that the end of the runner cut short; they count for nothing
+  std::string says = {};                     // digest of its scenario, as in the plan; empty: not told
+  std::vector<std::string> overridden = {};  // as in the plan
 
   // The attempt that its status is of: the first that broke a promise of safety, else the last.
   [[nodiscard]] const Attempt* telling() const;

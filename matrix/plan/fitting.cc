@@ -1,6 +1,7 @@
 #include "matrix/plan/fitting.h"
 
 #include "fixtures/registry/registry.h"
+#include "harness/cell/substrates.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 
@@ -16,6 +17,12 @@ constexpr double kMemoryMibPerNode = 130;
 
 }  // namespace
 
+std::string Fitted::why_not_on(const std::string& substrate) const {
+  auto why = not_on.find(names_platform(substrate) ? kAnyPlatformFile : substrate);
+  if (why == not_on.end()) why = not_on.find(substrate);
+  return why == not_on.end() ? "" : why->second;
+}
+
 std::string without_place(const std::string& mistake) {
   std::string line = mistake.substr(0, mistake.find('\n'));
   for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at + 2)) {
@@ -27,7 +34,7 @@ std::string without_place(const std::string& mistake) {
   return line;
 }
 
-Result<language::Scenario> Fitter::scenario(const std::string& name) {
+Result<language::Scenario> Fitter::read_once(const std::string& name) {
   const auto known = scenarios_.find(name);
   if (known != scenarios_.end()) return known->second;
   const language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(name));
@@ -51,17 +58,23 @@ Fitted Fitter::in_numbers(const language::Plan& plan, Fitted fitted) const {
   return fitted;
 }
 
-Result<Fitted> Fitter::fitted(const std::string& environment, const std::string& configuration,
-                              const std::string& scenario_name) {
-  const language::Scenario written = CHAMBER_TRY(scenario(scenario_name));
-  const Environments& all = sources_.environments;
-  const Fitting fitting =
-      fit(written.stack, all.environments.at(environment), all.configurations.at(configuration), sources_.vocabulary);
+Result<StackSetup> Fitter::setup(const std::string& environment, const std::string& configuration) const {
+  const Environment& lower = sources_.environments.environments.at(environment);
+  const Configuration& upper = sources_.environments.configurations.at(configuration);
+  StackSetup made;
+  if (lower.profile) made.profile = **lower.profile;
+  made.components = *upper.components;
+  made.layers.push_back(CHAMBER_TRY(read_layer("the environment " + environment, lower.settings, stack_shape_)));
+  made.layers.push_back(CHAMBER_TRY(read_layer("the configuration " + configuration, upper.settings, stack_shape_)));
+  return made;
+}
+
+Result<Fitted> Fitter::fitted(const StackSetup& setup, const std::string& scenario) {
+  const language::Scenario written = CHAMBER_TRY(read_once(scenario));
   Fitted fitted;
-  fitted.overrides = fitting.overrides;
-  if (!fitting.cannot.empty()) fitted.cannot = fitting.cannot;
-  language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(scenario_name));
-  request.overrides = fitting.overrides;
+  fitted.overrides = stack_overrides(written.stack, setup, sources_.vocabulary);
+  language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(scenario));
+  request.overrides = fitted.overrides.arguments;
   const auto plan = language::make_plan(request, reader_);
   if (!plan) {
     fitted.misfit = without_place(plan.error().message());

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "matrix/plan/plan.h"
+#include "matrix/plan/stack_overrides.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber::matrix {
@@ -18,13 +19,16 @@ struct Fitted {
   std::optional<std::string> cannot;
   std::map<std::string, std::string> not_on;  // substrates and platform files that cannot run it, and why
   std::string unbreakable;                    // why its promise can't be broken there; empty when it can
-  std::vector<std::string> overrides;
+  StackOverrides overrides;
   std::set<std::string> components;
   Estimate estimate;      // on the local substrate, of the complete run
   double bring_up_s = 0;  // the part of it until the stack is ready
   double load_s = 0;      // and that under load
   double limit_s = 0;
   bool has_operator = false;  // its times are stretched when the cell is up, as for a platform file
+
+  // Empty when the substrate or platform file can run it.
+  [[nodiscard]] std::string why_not_on(const std::string& substrate) const;
 };
 
 // "x.yaml:6:12: what" without the place: the reasons of many cases are to be one. Only the first of them.
@@ -34,18 +38,25 @@ class Fitter {
  public:
   // `with_broken`: also whether promises can be broken. `platforms`: the platform files that scenarios must fit.
   Fitter(const PlanSources& sources, bool with_broken, std::vector<std::string> platforms)
-      : sources_(sources), reader_(sources.vocabulary), with_broken_(with_broken), platforms_(std::move(platforms)) {}
+      : sources_(sources),
+        reader_(sources.vocabulary),
+        stack_shape_(language::stack_shape(sources.vocabulary)),
+        with_broken_(with_broken),
+        platforms_(std::move(platforms)) {}
+
+  // kInput when their settings have a key or value that a stack does not take.
+  [[nodiscard]] Result<StackSetup> setup(const std::string& environment, const std::string& configuration) const;
 
   // Scenario files are read once. kInput when one is wrong by itself.
-  [[nodiscard]] Result<Fitted> fitted(const std::string& environment, const std::string& configuration,
-                                      const std::string& scenario);
+  [[nodiscard]] Result<Fitted> fitted(const StackSetup& setup, const std::string& scenario);
 
  private:
-  [[nodiscard]] Result<language::Scenario> scenario(const std::string& name);
+  [[nodiscard]] Result<language::Scenario> read_once(const std::string& name);
   [[nodiscard]] Fitted in_numbers(const language::Plan& plan, Fitted fitted) const;
 
   const PlanSources& sources_;
   const language::Reader reader_;
+  const document::Shape<language::StackEntry> stack_shape_;
   const bool with_broken_;
   const std::vector<std::string> platforms_;
   std::map<std::string, language::Scenario> scenarios_;

@@ -32,9 +32,10 @@ struct Case {
   bool required = false;
   double limit_s = 0;  // the longest that it may take
   Estimate estimate = {};
-  std::optional<std::string> cannot = {};  // why this version of chamber can't run it; none when it can
-  std::optional<std::string> says = {};    // digest of its scenario (scenario_digest.h); none: the plan does not tell
-  std::optional<std::string> shares = {};  // cases of one name run one after the other in one living cell
+  std::optional<std::string> cannot = {};    // why this version of chamber can't run it; none when it can
+  std::optional<std::string> says = {};      // digest of its scenario (scenario_digest.h); none: the plan does not tell
+  std::optional<std::string> shares = {};    // cases of one name run one after the other in one living cell
+  std::vector<std::string> overridden = {};  // one line for each setting that is not applied, with the reason
 
   // Its promise is broken on purpose: it passes when that is noticed.
   [[nodiscard]] bool is_broken() const;
@@ -53,7 +54,10 @@ struct LeftOut {
   std::vector<std::string> examples;  // ids, a few
   // Set when `--only` removed the group. Files of chamber 0.3.0 and earlier do not have it.
   std::optional<std::vector<SkippedCase>> required = {};
+  std::vector<std::string> scenarios = {};  // those of the group that have no case at all
 
+  // One line: the count, the reason, and the scenarios without a case or else an example.
+  [[nodiscard]] std::string text() const;
   // True when `--only` removed the group, false when the matrix file leaves it out.
   [[nodiscard]] bool is_narrowing() const;
 };

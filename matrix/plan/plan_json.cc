@@ -1,3 +1,4 @@
+#include "harness/document/json_value.h"
 #include "harness/document/parse.h"
 #include "matrix/plan/plan.h"
 
@@ -39,14 +40,15 @@ Shape<Case> planned_shape() {
   return Object<Case>("a case")
       .required("id", &Case::id, short_text(), "")
       .required("values", &Case::values, short_texts(), "")
-      .required("arguments", &Case::arguments, short_texts(), "")
+      .required("arguments", &Case::arguments, document::texts(), "")
       .required("priority", &Case::priority, document::whole({INT64_MIN, INT64_MAX}), "")
       .required("required", &Case::required, document::flag(), "")
       .required("limit_s", &Case::limit_s, positive(), "")
       .required("estimate", &Case::estimate, estimate_shape(), "")
       .optional("cannot", &Case::cannot, short_text(), "")
       .optional("says", &Case::says, short_text(), "")
-      .optional("shares", &Case::shares, short_text(), "");
+      .optional("shares", &Case::shares, short_text(), "")
+      .optional("overridden", &Case::overridden, document::texts(), "");
 }
 
 Shape<Plan> plan_shape() {
@@ -58,6 +60,7 @@ Shape<Plan> plan_shape() {
           .required("because", &LeftOut::because, short_text(), "")
           .required("count", &LeftOut::count, document::seed_number(), "")
           .required("examples", &LeftOut::examples, short_texts(), "")
+          .optional("scenarios", &LeftOut::scenarios, short_texts(), "")
           .optional("required", &LeftOut::required, document::list_of(skipped, "a list of cases", 0, kMostPlanned), "");
   const Shape<PairCount> pairs = Object<PairCount>("a count of pairs")
                                      .required("all", &PairCount::all, document::seed_number(), "")

@@ -47,7 +47,6 @@ environments:
   as-written: {about: what the scenario says}
   development: {about: small, profile: minimal}
   production: {about: large, profile: production, settings: {postgres: {replication: strict}}}
-  space: {about: nobody has it, profile: production, settings: {vault: {gravity: none}}}
 configurations:
   minimal: {about: named ones, components: named}
   complete: {about: all, components: all}
@@ -160,15 +159,6 @@ TEST_F(MatrixPlan, PutsAScenarioIntoItsEnvironment) {
                           "--set", "stack.postgres.replication=strict"));
   EXPECT_THAT(test(made, "development.minimal.local.complete.steady").arguments,
               ElementsAre("latency/steady", "--set", "stack.profile=minimal"));
-}
-
-TEST_F(MatrixPlan, WhatThisChamberLacksStaysInThePlanAndSaysSo) {
-  const Plan made = good(std::string(kHead) +
-                         "axes:\n  environment: [space, production]\n  configuration: [minimal]\n"
-                         "  scenario: [failover/vault-killed]\n");
-  EXPECT_THAT(test(made, "space.minimal.local.complete.vault-killed").cannot.value_or(""),
-              HasSubstr("no setting vault.gravity"));
-  EXPECT_FALSE(test(made, "production.minimal.local.complete.vault-killed").cannot);
 }
 
 TEST_F(MatrixPlan, VersionsAreAxesOfTheComponentsThatACaseHas) {

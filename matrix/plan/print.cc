@@ -51,11 +51,19 @@ std::string plan_table(const Plan& plan) {
       "\n{} cases of {} combinations, about {} one after the other; {} of {} possible pairs of values "
       "are covered ({} pairs in all)\n",
       plan.cases.size(), plan.combinations, time_text(all_s), plan.pairs.covered, plan.pairs.possible, plan.pairs.all);
-  if (!plan.left_out.empty()) out += "left out:\n";
-  for (const LeftOut& group : plan.left_out) {
-    out += fmt::format("  {:5} × {} (such as {})\n", group.count, group.because,
-                       group.examples.empty() ? "none" : group.examples.front());
+  return out + omissions_text(plan);
+}
+
+std::string omissions_text(const Plan& plan) {
+  std::string out = plan.left_out.empty() ? "" : "left out:\n";
+  for (const LeftOut& group : plan.left_out) out += fmt::format("  {}\n", group.text());
+  std::map<std::string, std::vector<std::string>> ids_by_line;
+  for (const Case& test : plan.cases) {
+    for (const std::string& line : test.overridden) ids_by_line[line].push_back(test.id);
   }
+  if (!ids_by_line.empty()) out += "overridden:\n";
+  for (const auto& [line, ids] : ids_by_line)
+    out += fmt::format("  {} × {} (such as {})\n", ids.size(), line, ids.front());
   return out;
 }
 

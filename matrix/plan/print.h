@@ -13,6 +13,9 @@ namespace chamber::matrix {
 // Cases, what they cover, what is left out and why.
 [[nodiscard]] std::string plan_table(const Plan& plan);
 
+// The end of that table: the combinations that are left out and the settings that are not applied.
+[[nodiscard]] std::string omissions_text(const Plan& plan);
+
 // What `strategy.matrix: ${{ fromJSON(…) }}` of a GitHub workflow takes: one job a shard, {"include": [{"shard": "1/3",
 // "cells": 12, "minutes": 9}, …]}. (docs.github.com, "Running variations of jobs in a workflow")
 [[nodiscard]] std::string plan_for_github(const Plan& plan, int shards);

@@ -1,5 +1,6 @@
 #include "matrix/run/costs.h"
 
+#include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
 
@@ -39,7 +40,12 @@ Result<void> Costs::save(const std::filesystem::path& file) const {
 
 Estimate Costs::of(const Case& test) const {
   const auto found = known_.find(test.id);
-  return found == known_.end() ? test.estimate : found->second;
+  if (found == known_.end()) return test.estimate;
+  const Estimate& measured = found->second;
+  if (std::ranges::count(test.arguments, "--on") == 0) return measured;
+  // A cluster's processes belong to Docker, so the measurement of the case's own processes misses them.
+  return {measured.seconds, std::max(measured.memory_mib, test.estimate.memory_mib),
+          std::max(measured.cores, test.estimate.cores)};
 }
 
 void Costs::note(const Case& test, const Estimate& measured) {

@@ -127,6 +127,7 @@ class Judge {
   GateResult judge() {
     GateResult result{.gate = *gate_.name, .about = *gate_.about, .judged = to_string(today_), .pass = true};
     result.sources = evidence_.sources;
+    result.left_out = evidence_.left_out;
     result.versions = versions_that_ran(evidence_.cases);
     for (const GateRule& rule : gate_.rules) result.rules.push_back(judge(rule));
     if (std::optional<RuleResult> defects = judge_known_defects()) result.rules.push_back(*std::move(defects));

@@ -95,6 +95,7 @@ struct GateResult {
   std::vector<std::string> flakes = {};        // cases that needed a retry, each with its earlier attempts
   std::vector<std::string> versions = {};      // one line for each component: "vault 1.21.0 (24 runs)"
   std::vector<std::string> notes = {};         // waivers in use, run out or not needed, and what the results can't show
+  std::vector<std::string> left_out = {};      // the combinations that are not cases, by matrix and reason
 };
 
 // Over all results together: the release's matrix, a nightly one, a single run.

@@ -202,9 +202,12 @@ class Collector {
             fmt::format("{}: --only left out {} ({}).", given.name, plural(group.count, "case"), group.because));
       } else {
         excluded += group.count;
+        // Every shard of a plan has the same groups.
+        std::string line = fmt::format("{}: {}", result.matrix, group.text());
+        if (std::ranges::count(evidence_.left_out, line) == 0) evidence_.left_out.push_back(std::move(line));
       }
     }
-    if (excluded > 0) evidence_.sources.back() += "; the matrix file leaves out " + plural(excluded, "combination");
+    if (excluded > 0) evidence_.sources.back() += "; its plan leaves out " + plural(excluded, "combination");
     if (!given.single && !scenarios_told) {
       evidence_.notes.push_back(fmt::format(
           "{} does not record the contents of its scenarios, like all results of chamber 0.1.0.", given.name));

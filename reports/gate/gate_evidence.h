@@ -31,6 +31,7 @@ struct Evidence {
   std::vector<std::string> sources;  // of what the cases are, and from when: one line for each result that was given
   std::vector<std::string> notes;    // what these results can't show
   std::optional<EarlierRelease> earlier = {};  // none: nobody said where results are kept
+  std::vector<std::string> left_out = {};      // the combinations that are not cases, by matrix and reason
 };
 
 // kInput when shards are missing that no other result makes up for, or when two results tell different things of the

@@ -63,6 +63,7 @@ document::Shape<GateResult> result_shape() {
       .required("sources", &G::sources, texts(), "The results that were evaluated, with their dates.")
       .required("not_required", &G::not_required, texts(), "Cases that did not pass and are not required.")
       .optional("flakes", &G::flakes, texts(), "Cases that needed a retry, each with its earlier attempts.")
+      .optional("left_out", &G::left_out, texts(), "The combinations that are not cases, by matrix and reason.")
       .optional("versions", &G::versions, texts(), "The versions that ran, one line for each component.");
 }
 
@@ -84,6 +85,8 @@ std::string render_gate_text(const GateResult& result) {
   if (!result.flakes.empty()) out += fmt::format("  ! {}\n", retried_text(result));
   for (const std::string& flake : result.flakes) out += fmt::format("{}{}\n", kBullet, escape_terminal(flake));
   for (const std::string& note : result.notes) out += fmt::format("  ! {}\n", escape_terminal(note));
+  if (!result.left_out.empty()) out += "  left out:\n";
+  for (const std::string& line : result.left_out) out += fmt::format("{}{}\n", kBullet, escape_terminal(line));
   return out;
 }
 
@@ -107,6 +110,8 @@ std::string render_gate_markdown(const GateResult& result) {
     out += fmt::format("\n**{}** ({}):\n\n", escape_markdown(rule.says), to_string(rule.verdict));
     out += lines_of(rule.offenders, "- ", escape_markdown);
   }
+  if (!result.left_out.empty()) out += "\nLeft out:\n\n";
+  for (const std::string& line : result.left_out) out += fmt::format("- {}\n", escape_markdown(line));
   if (!result.sources.empty()) out += "\nEvaluated on " + result.judged + ":\n\n";
   for (const std::string& source : result.sources) out += fmt::format("- {}\n", escape_markdown(source));
   if (!result.versions.empty()) out += "\nVersions:\n\n";

@@ -55,6 +55,7 @@ std::vector<std::string> case_notices(const std::vector<CaseResult>& cases) {
       std::vector<std::string>& ids = ids_by_text[text];
       if (ids.empty() || ids.back() != test.id) ids.push_back(test.id);
     };
+    std::ranges::for_each(test.overridden, add);
     for (const Attempt& attempt : test.attempts) {
       std::ranges::for_each(attempt.facts.known_defects, add);
       std::ranges::for_each(attempt.facts.not_enforced, add);

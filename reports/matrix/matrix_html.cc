@@ -191,6 +191,9 @@ std::string left_out(const MatrixResult& result) {
     for (const std::string& example : group.examples) {
       examples += fmt::format("{}<code>{}</code>", examples.empty() ? "" : "<br>", escape_markup(example));
     }
+    for (const std::string& scenario : group.scenarios) {
+      examples += fmt::format("<br>no case of <code>{}</code>", escape_markup(scenario));
+    }
     out += fmt::format("<tr><td class=\"number\">{}</td><td>{}</td><td class=\"small\">{}</td></tr>\n",
                        count_text(group.count), escape_markup(group.because), examples);
   }

@@ -73,6 +73,7 @@ std::string others(const CaseResult& test) {
 std::string output(const CaseResult& test, const std::filesystem::path& folder) {
   std::string text = fmt::format("{}, {}{}\n", test.required ? "required" : "not required",
                                  plural(test.attempts.size(), "attempt"), test.flaky() ? ", flaky" : "");
+  for (const std::string& line : test.overridden) text += line + "\n";
   const Attempt* const telling = test.telling();
   if (telling != nullptr) {
     if (test.status == Status::kKnownDefect) text += text_of(*telling);

@@ -100,6 +100,12 @@ std::string notices_markdown(const MatrixResult& result) {
   return out;
 }
 
+std::string left_out_markdown(const MatrixResult& result) {
+  std::string out = result.left_out.empty() ? "" : "\n**Left out:**\n\n";
+  for (const matrix::LeftOut& group : result.left_out) out += fmt::format("- {}\n", escape_markdown(group.text()));
+  return out;
+}
+
 }  // namespace
 
 std::string render_matrix_markdown(const MatrixResult& result) {
@@ -127,7 +133,7 @@ std::string render_matrix_markdown(const MatrixResult& result) {
     out += fmt::format("- {}: {}\n", escape_markdown(flakes[i]->id), escape_markdown(flakes[i]->attempts.front().why));
   }
   if (flakes.size() > kMostFlakes) out += fmt::format("- and {} more\n", flakes.size() - kMostFlakes);
-  return out + notices_markdown(result);
+  return out + notices_markdown(result) + left_out_markdown(result);
 }
 
 }  // namespace chamber

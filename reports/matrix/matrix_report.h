@@ -26,7 +26,7 @@ struct CauseGroup {
 };
 [[nodiscard]] std::vector<CauseGroup> group_by_cause(const matrix::MatrixResult& result);
 
-// One line for each outcome of a known defect and for each check that was not enforced, with the cases that have it.
+// One line for each overridden setting, outcome of a known defect and unenforced check, with the cases that have it.
 [[nodiscard]] std::vector<std::string> case_notices(const std::vector<matrix::CaseResult>& cases);
 
 // "112 of 120 cases passed, 3 failed, 5 were not run; 2 flakes".

@@ -128,7 +128,7 @@ Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   Targets targets;
   json not_run = json::array();
-  std::string text;
+  std::string text = matrix::omissions_text(made);
   for (const matrix::Case& test : made.cases) {
     const auto why = test.cannot ? test.cannot : why_not_here(test, catalogue, common, targets);
     if (!why) continue;
@@ -138,7 +138,12 @@ Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
   text += fmt::format("{}: {} of {} cases can run on this machine\n", made.matrix, made.cases.size() - not_run.size(),
                       made.cases.size());
   if (common.json) {
-    const json all = {{"matrix", made.matrix}, {"cases", made.cases.size()}, {"not_run", not_run}};
+    json all = {{"matrix", made.matrix}, {"cases", made.cases.size()}, {"not_run", not_run}};
+    all["left_out"] = json(matrix::to_json(made).at("plan").at("left_out"));
+    all["overridden"] = json::object();
+    for (const matrix::Case& test : made.cases) {
+      if (!test.overridden.empty()) all["overridden"][test.id] = test.overridden;
+    }
     text = all.dump(2, ' ', false, json::error_handler_t::replace) + "\n";
   }
   std::fputs(text.c_str(), stdout);
@@ -176,6 +181,9 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
   if (common.json) {
     std::fputs(render_matrix_json(result).c_str(), stdout);
     return {};
+  }
+  for (const matrix::LeftOut& group : result.left_out) {
+    std::fputs(fmt::format("{:13} {}\n", "left out", escape_terminal(group.text())).c_str(), stdout);
   }
   for (const CauseGroup& group : group_by_cause(result)) {
     std::fputs(fmt::format("{:13} {} × {}\n", to_string(group.status), group.cases.size(), group.why).c_str(), stdout);

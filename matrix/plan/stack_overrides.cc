@@ -1,0 +1,268 @@
+#include "matrix/plan/stack_overrides.h"
+
+#include <algorithm>
+#include <set>
+
+#include "harness/document/parse.h"
+
+namespace chamber::matrix {
+namespace {
+
+using document::Json;
+using language::ComponentEntry;
+using language::ResolvedComponent;
+using language::StackEntry;
+
+constexpr const char* kScenarioOwner = "the scenario";
+constexpr const char* kDefaultProfile = "production";
+
+// Everything that the stack writes for one component, or for the cluster.
+document::Parameters keys_written(const StackEntry& stack, const std::string& name) {
+  document::Parameters keys;
+  const auto add = [&keys](const char* key, const auto& value) {
+    if (value && !value->source.is_default()) keys.set(key, {value->value, value->source});
+  };
+  if (const auto found = stack.components.find(name); found != stack.components.end()) {
+    keys = found->second.settings;
+    add("nodes", found->second.nodes);
+    add("tolerates", found->second.tolerates);
+    add("engine", found->second.engine);
+    add("version", found->second.version);
+  } else if (name == kClusterKey && stack.kubernetes) {
+    add("nodes", std::optional(stack.kubernetes->nodes));
+    add("version", stack.kubernetes->version);
+  }
+  return keys;
+}
+
+void write_key(ComponentEntry& entry, const std::string& key, const Located<document::ParameterValue>& value) {
+  if (key == "nodes" || key == "tolerates") {
+    (key == "nodes" ? entry.nodes : entry.tolerates) = {std::get<std::int64_t>(*value), value.source};
+  } else if (key == "engine" || key == "version") {
+    (key == "engine" ? entry.engine : entry.version) = {std::get<std::string>(*value), value.source};
+  } else {
+    entry.settings.set(key, value);
+  }
+}
+
+class StackMerger {
+ public:
+  StackMerger(const StackEntry& written, const StackSetup& setup, const language::Vocabulary& vocabulary)
+      : written_(written), setup_(setup), vocabulary_(vocabulary), stack_(written) {
+    apply_profile();
+    // A setting can add, remove or resize a dependency, so the stack is resolved again after each change.
+    document::Mistakes reported_later;
+    language::ResolvedStack resolved = resolve_stack(stack_, vocabulary_, reported_later);
+    while (const ResolvedComponent* const component = next_of(resolved)) {
+      done_.insert(component->name);
+      if (apply_to(*component)) resolved = resolve_stack(stack_, vocabulary_, reported_later);
+    }
+    add_arguments(kClusterKey, changes_of(kClusterKey));
+    result_.arguments.insert(result_.arguments.end(), assignments_.begin(), assignments_.end());
+  }
+
+  [[nodiscard]] const StackOverrides& overrides() const { return result_; }
+  [[nodiscard]] const StackEntry& stack() const { return stack_; }
+
+ private:
+  struct Candidate {
+    std::string owner;
+    Located<document::ParameterValue> value;
+  };
+
+  // 0 when the profile is without the component.
+  [[nodiscard]] std::int64_t nodes_in(std::string_view profile, const std::string& name) const {
+    const language::ComponentSpec& spec = *vocabulary_.component(name);
+    return profile == "minimal" ? spec.minimal : spec.production;
+  }
+
+  void apply_profile() {
+    const std::string profile = setup_.profile.value_or(written_.profile ? **written_.profile : kDefaultProfile);
+    if (setup_.components == Components::kAll || (written_.profile && setup_.profile)) {
+      stack_.profile = {profile, {}};
+      result_.arguments.push_back("stack.profile=" + profile);
+    }
+    if (!setup_.profile) return;
+    for (const auto& [name, entry] : written_.components) {
+      const std::int64_t nodes = nodes_in(profile, name);
+      if (nodes == 0) continue;
+      set_nodes(name, nodes);
+      if (!entry.nodes || **entry.nodes <= nodes) continue;
+      const WrittenValue lost{kScenarioOwner, name + ".nodes", std::to_string(**entry.nodes)};
+      result_.overridden.push_back(lost.not_applied(fmt::format("the profile {} sets {}", profile, nodes)));
+    }
+  }
+
+  void set_nodes(const std::string& name, std::int64_t nodes) {
+    stack_.components[name].nodes = {nodes, {}};
+    result_.arguments.push_back(fmt::format("stack.{}.nodes={}", name, nodes));
+  }
+
+  [[nodiscard]] bool is_dependency(const std::string& name) const {
+    return !written_.components.contains(name) && (!stack_.profile || nodes_in(**stack_.profile, name) == 0);
+  }
+
+  // A dependency comes after the components that need it, because its node count follows from theirs.
+  [[nodiscard]] const ResolvedComponent* next_of(const language::ResolvedStack& resolved) const {
+    const ResolvedComponent* next = nullptr;
+    for (const ResolvedComponent& component : resolved.components) {
+      if (done_.contains(component.name)) continue;
+      if (!is_dependency(component.name)) return &component;
+      const bool waits = std::ranges::any_of(resolved.components, [&](const ResolvedComponent& other) {
+        return !done_.contains(other.name) &&
+               std::ranges::count(vocabulary_.component(other.name)->needs, component.name) > 0;
+      });
+      if (next == nullptr || !waits) next = &component;
+    }
+    return next;
+  }
+
+  // True when the stack may have changed.
+  bool apply_to(const ResolvedComponent& component) {
+    const std::string& name = component.name;
+    const document::Parameters changes = changes_of(name);
+    if (is_dependency(name)) {
+      const std::int64_t of_profile = setup_.profile ? nodes_in(*setup_.profile, name) : 0;
+      const std::int64_t nodes = of_profile > 0 ? of_profile : *component.nodes;
+      if (changes.all().empty() && nodes == *component.nodes) {
+        result_.unnamed[name] = nodes;
+        return false;
+      }
+      set_nodes(name, nodes);
+    }
+    for (const auto& [key, value] : changes.all()) write_key(stack_.components[name], key, value);
+    add_arguments(name, changes);
+    return is_dependency(name) || !changes.all().empty();
+  }
+
+  void add_arguments(const std::string& name, const document::Parameters& changes) {
+    for (const auto& [key, value] : changes.all()) {
+      assignments_.insert(fmt::format("stack.{}.{}={}", name, key, document::to_text(*value)));
+    }
+  }
+
+  // For each key, the values that are written for it, in the order of their precedence.
+  [[nodiscard]] std::map<std::string, std::vector<Candidate>> candidates_of(const std::string& name) const {
+    std::map<std::string, std::vector<Candidate>> all;
+    for (const Layer& layer : setup_.layers) {
+      const document::Parameters keys = keys_written(layer.stack, name);
+      for (const auto& [key, value] : keys.all()) all[key].insert(all[key].begin(), {layer.name, value});
+    }
+    const document::Parameters own = keys_written(written_, name);
+    for (const auto& [key, value] : own.all()) {
+      const bool yields = key == "nodes" || key == "engine" || key == "version";
+      all[key].insert(yields ? all[key].end() : all[key].begin(), {kScenarioOwner, value});
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool is_map(const std::string& name, const std::string& key) const {
+    const language::ComponentSpec* const spec = vocabulary_.component(name);
+    return spec != nullptr && std::ranges::any_of(spec->settings, [&](const document::ParameterSpec& setting) {
+             return setting.name == key && setting.type == document::ParameterType::kMap;
+           });
+  }
+
+  document::Parameters changes_of(const std::string& name) {
+    document::Parameters changes;
+    for (const auto& [key, candidates] : candidates_of(name)) {
+      const std::string path = fmt::format("{}.{}", name, key);
+      const bool merges = is_map(name, key);
+      const auto json_of = [merges](const Candidate& candidate) {
+        const std::string text = document::to_text(*candidate.value);
+        return merges ? Json::parse(text, nullptr, false) : Json(text);
+      };
+      const Candidate& first = candidates.front();
+      Json value = json_of(first);
+      for (const Candidate& candidate : candidates) add_below(value, json_of(candidate), path, candidate.owner);
+      if (!merges) result_.applied.push_back({first.owner, path, shown(value)});
+      if (value != json_of(first)) {
+        changes.set(key, {value.dump(), first.value.source});
+      } else if (first.owner != kScenarioOwner) {
+        changes.set(key, first.value);
+      }
+    }
+    return changes;
+  }
+
+  // Adds the keys of `lower` that `upper` lacks, and notes those on which they differ.
+  void add_below(Json& upper, const Json& lower, const std::string& path, const std::string& owner) {
+    const std::string& winner = owners_.emplace(path, owner).first->second;
+    if (upper.is_object() && lower.is_object()) {
+      for (const auto& [key, value] : lower.items()) {
+        if (!upper.contains(key)) upper[key] = value;
+        add_below(upper[key], value, fmt::format("{}.{}", path, key), owner);
+      }
+    } else if (shown(upper) != shown(lower)) {
+      const WrittenValue lost{owner, path, shown(lower)};
+      result_.overridden.push_back(lost.not_applied(fmt::format("{} sets {}", winner, shown(upper))));
+    }
+  }
+
+  static std::string shown(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
+
+  const StackEntry& written_;
+  const StackSetup& setup_;
+  const language::Vocabulary& vocabulary_;
+  StackEntry stack_;
+  std::set<std::string> done_;
+  std::set<std::string> assignments_;
+  std::map<std::string, std::string> owners_;  // by path
+  StackOverrides result_;
+};
+
+// On a stack of the components that the layers name.
+Result<void> check_without_scenario(const StackSetup& setup, const language::Vocabulary& vocabulary) {
+  StackEntry named;
+  named.profile = {kDefaultProfile, {}};
+  for (const Layer& layer : setup.layers) {
+    for (const auto& [name, entry] : layer.stack.components) named.components[name].source = entry.source;
+  }
+  document::Mistakes mistakes;
+  static_cast<void>(resolve_stack(StackMerger(named, setup, vocabulary).stack(), vocabulary, mistakes));
+  return mistakes.result();
+}
+
+}  // namespace
+
+std::string WrittenValue::not_applied(std::string_view why) const {
+  return fmt::format("{}={} of {} is not applied: {}", path, value, owner, why);
+}
+
+Result<Layer> read_layer(std::string name, const Settings& settings, const document::Shape<StackEntry>& shape) {
+  if (settings.entries.empty()) return Layer{std::move(name)};
+  document::Mistakes mistakes;
+  document::Node stack = settings;
+  for (const document::Entry& component : settings.entries) {
+    if (component.key == "profile")
+      mistakes.add(component.key_source, "write `profile` beside an environment's `settings`, not in them");
+    // Text means here what it means after `--set`, so "false" is a flag. Released files rely on that.
+    for (const document::Entry& setting : component.value.entries) {
+      if (!setting.value.quoted) continue;
+      document::apply_override(*stack.find(component.key), fmt::format("{}={}", setting.key, setting.value.text),
+                               mistakes, {}, setting.value.source);
+    }
+  }
+  CHAMBER_CHECK(mistakes.result());
+  // A stack must have a profile or a component, but settings may have only the cluster. This profile is never used.
+  stack.entries.push_back({"profile", {}, document::Node::scalar(kDefaultProfile, {})});
+  std::optional<StackEntry> entry = shape.read(stack, mistakes);
+  CHAMBER_CHECK(mistakes.result());
+  return Layer{std::move(name), *std::move(entry)};
+}
+
+Result<void> check_component_rules(const StackSetup& setup, const language::Vocabulary& vocabulary) {
+  if (check_without_scenario(setup, vocabulary)) return {};
+  for (const Layer& layer : setup.layers) {
+    const StackSetup alone{setup.profile, setup.components, {layer}};
+    CHAMBER_CHECK(check_without_scenario(alone, vocabulary));
+  }
+  return {};
+}
+
+StackOverrides stack_overrides(const StackEntry& written, const StackSetup& setup,
+                               const language::Vocabulary& vocabulary) {
+  return StackMerger(written, setup, vocabulary).overrides();
+}
+
+}  // namespace chamber::matrix
