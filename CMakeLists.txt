@@ -26,7 +26,7 @@ add_subdirectory(reports/results)
 add_subdirectory(harness/session)
 add_subdirectory(harness/cli)
 
-chamber_data(harness/schemas/*.json ci/gate.yaml ci/init/**)
+chamber_data(harness/schemas/*.json ci/gate.yaml ci/gates/*.yaml ci/init/**)
 # The manual, and the user pages and images that it links to.
 chamber_data(harness/docs/** README.md TESTING-FRAMEWORK.md scenarios/README.md fixtures/what-servers-do.md
              fixtures/components/identity/standin/README.md reports/*.png)

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/base/home.h"
 #include "harness/base/whole_file.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/results_command.h"
@@ -83,10 +84,18 @@ Result<GateResult> judge_with_store(const Gate& gate, Evidence& evidence, Day to
   return verdict;
 }
 
+// A bare name that is no file stands for the built-in rules of that name.
+Result<fs::path> rules_file(const fs::path& given) {
+  if (given.empty()) return language::own_or_ours("gate.yaml", "ci/gate.yaml");
+  std::error_code error;
+  if (given.has_parent_path() || fs::is_regular_file(given, error)) return given;
+  const fs::path built_in = home_folder() / "ci/gates" / (given.string() + ".yaml");
+  return fs::exists(built_in, error) ? built_in : given;
+}
+
 Result<int> judge_gate(const GateOptions& options) {
   const Day today = CHAMBER_TRY(today_of(options));
-  const fs::path file =
-      options.rules.empty() ? CHAMBER_TRY(language::own_or_ours("gate.yaml", "ci/gate.yaml")) : options.rules;
+  const fs::path file = CHAMBER_TRY(rules_file(options.rules));
   const Gate gate = CHAMBER_TRY(read_gate(CHAMBER_TRY(document::read_text(file)), file.string()));
   std::vector<GivenResult> given;
   for (const fs::path& path : options.results) given.push_back(CHAMBER_TRY(given_at(path)));
