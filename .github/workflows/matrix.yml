@@ -61,6 +61,15 @@ jobs:
     steps:
       - *checkout
       - *chamber
+      # chamber gets kind and its node image by itself. A cluster with workers can exhaust the default inotify limits.
+      - id: kind
+        name: Prepare for kind
+        run: |
+          chamber matrix plan "$MATRIX" --only substrate=kind >/dev/null 2>&1 || exit 0
+          docker info >/dev/null || echo "::error::The cases on kind need a local Docker daemon, and will not run."
+          if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then
+            sudo sysctl fs.inotify.max_user_instances=1280 fs.inotify.max_user_watches=655360
+          fi
       # One cell at a time, for they judge latency. What they came to is told by the merge; a job without a result has failed.
       - env:
           SHARD: ${{ matrix.shard }}

@@ -1,4 +1,5 @@
 # Runs a matrix from .chamber/matrix: `quick` for a pull request, `nightly` every night, and `release` with its gate for a tag.
+# Every night it also runs random chaos.
 # It builds chamber from git. Set these under Settings > Secrets and variables > Actions:
 #   CHAMBER_GIT_URL   variable: chamber's git address. Make it a secret if it contains a token.
 #   CHAMBER_GIT_REF   optional variable: a tag, a branch or a full commit ID. Without it, the default branch is built.
@@ -14,6 +15,7 @@ defaults: {run: {shell: bash}}
 env:
   MATRIX: ${{ github.event_name == 'schedule' && 'nightly' || github.ref_type == 'tag' && 'release' || 'quick' }}
   JOBS: 0  # the number of shards; 0 lets the plan decide
+  CHAOS_FOR: 1h  # at most 5h on a hosted runner; `chamber chaos --for 5h --plan-only` prints the memory that it needs
   CHAMBER_RESULTS: ${{ secrets.CHAMBER_RESULTS }}
 
 jobs:
@@ -96,6 +98,15 @@ jobs:
       - *install
       - *servers-cache
       - *servers
+      # chamber gets kind and its node image by itself. A cluster with workers can exhaust the default inotify limits.
+      - id: kind
+        name: Prepare for kind
+        run: |
+          chamber matrix plan "$MATRIX" --only substrate=kind >/dev/null 2>&1 || exit 0
+          docker info >/dev/null || echo "::error::The cases on kind need a local Docker daemon, and will not run."
+          if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then
+            sudo sysctl fs.inotify.max_user_instances=1280 fs.inotify.max_user_watches=655360
+          fi
       # One case at a time, because they measure latency. Failed cases fail the merge; this job fails only without a result.
       - env:
           SHARD: ${{ matrix.shard }}
@@ -156,3 +167,27 @@ jobs:
         with:
           name: chamber-${{ env.MATRIX }}-gate
           path: results/gate
+
+  chaos:
+    needs: plan
+    if: github.event_name == 'schedule'
+    runs-on: *runner
+    timeout-minutes: 360  # CHAOS_FOR, and an hour to install, check and shrink a failing schedule
+    env: *same-commit
+    steps:
+      - *checkout
+      - *source
+      - *build-cache
+      - *install
+      - *servers-cache
+      - *servers
+      - id: chaos
+        run: chamber chaos --for "$CHAOS_FOR" --out results/chaos
+      - if: always()
+        run: cat results/chaos/summary.md >>"$GITHUB_STEP_SUMMARY"
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: chamber-chaos
+          path: results
+          retention-days: 7

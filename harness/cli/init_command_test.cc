@@ -128,6 +128,59 @@ TEST_F(Repository, ListsTheCasesThatCannotRunHere) {
   EXPECT_EQ(listed.at("not_run").at(0).at("id"), "as-written.minimal.local.complete.vault-step-down");
 }
 
+TEST_F(Repository, RunsTheFullStackAndWhatNeedsKubernetesOnKind) {
+  const auto on_kind = [](const std::string& matrix) {
+    MatrixOptions options;
+    options.matrix = matrix;
+    options.common.json = true;
+    const json saved = json::parse(run([&] { return matrix_plan_command(options); }).out);
+    std::vector<std::string> ids;
+    for (const json& one : saved.at("plan").at("cells")) {
+      EXPECT_FALSE(one.contains("cannot")) << one;
+      if (one.at("values").at(2) == "kind") ids.push_back(one.at("id").get<std::string>());
+    }
+    return ids;
+  };
+  for (const char* const built_in : {"quick", "nightly", "release"}) EXPECT_THAT(on_kind(built_in), testing::IsEmpty());
+  std::vector<std::string> expected = on_kind("full-stack");
+  EXPECT_EQ(expected.size(), 8U);
+  ASSERT_EQ(init().code, 0);
+  write(".chamber/scenarios/ours/evicted.yaml", "about: Ours.\nextends: failover/pod-evicted\n");
+  for (const char* const name : {"evicted", "node-drained", "drift-healed", "secret-arrives-after-outage"}) {
+    expected.push_back(std::string("production.minimal.kind.complete.") + name);
+  }
+  EXPECT_THAT(on_kind("nightly"), testing::IsSupersetOf(expected));
+  EXPECT_THAT(on_kind("release"), testing::IsSupersetOf(expected));
+  EXPECT_THAT(on_kind("release"), Not(testing::Contains(HasSubstr("vault-step-down"))));
+  EXPECT_THAT(on_kind("quick"), testing::IsEmpty());
+}
+
+TEST_F(Repository, ReportsAndRefusesARequiredScenarioThatNeedsKubernetes) {
+  write(".chamber/matrix/environments.yaml",
+        "environments: {live: {about: Ours., settings: {vault: {seal: transit}}}}");
+  write(".chamber/matrix/some.yaml",
+        "name: some\nabout: Some.\naxes: {environment: [live], configuration: [minimal], "
+        "scenario: [seal/unsealed-from-secret, failover/pod-*]}\nrequired: [{scenario: seal/unsealed-from-secret}]\n");
+  MatrixOptions options;
+  options.matrix = "some";
+  options.out = root_ / "out";
+  options.common.runs = root_;
+  const Ended ran = run([&] { return matrix_run_command(options); });
+  EXPECT_EQ(ran.code, 4) << ran.err;
+  const Ended judged = run([] {
+    return gate_command({.common = {}, .rules = "full-stack", .results = {"out"}, .out = "gate", .today = {}});
+  });
+  EXPECT_EQ(judged.code, 1) << judged.err;
+  EXPECT_THAT(judged.out, HasSubstr("1 case of 1 required scenario did not run"));
+  EXPECT_THAT(text_of("out/junit.xml"), HasSubstr("<error type=\"not run\" message=\"not on local: "));
+  const Ended planned = run([&] { return matrix_plan_command(options); });
+  for (const std::string& text : {planned.out, ran.out, judged.out, text_of("out/summary.md"),
+                                  text_of("out/matrix.html"), text_of("gate/gate.md"), text_of("gate/gate.json")}) {
+    EXPECT_THAT(text, HasSubstr("failover/pod-evicted"));
+    EXPECT_THAT(text, HasSubstr("of the environment live is not applied: the scenario sets shamir"));
+  }
+}
+
 TEST_F(Repository, KeepsWhatIsThere) {
   write(".chamber/gate.yaml", "mine\n");
   const Ended begun = init();
