@@ -6,12 +6,13 @@
 namespace chamber {
 namespace {
 
-using std::chrono::seconds;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-const AlertedOptions kKilled{
-    .fault = "kill", .by = {"VaultDown", "VaultWithoutLeader"}, .within = seconds(5), .clears_within = seconds(4)};
+const AlertedOptions kKilled{.fault = "kill",
+                             .by = {"VaultDown", "VaultWithoutLeader"},
+                             .within = std::chrono::seconds(5),
+                             .clears_within = std::chrono::seconds(4)};
 
 // vault-1 is killed from 10 s to 20 s.
 class AlertedTest : public testing::Test {
@@ -21,7 +22,7 @@ class AlertedTest : public testing::Test {
     event(20, EventKind::kFaultEnd, "kill vault-1", "undone");
   }
   void event(int second, EventKind kind, const std::string& subject, const std::string& detail) {
-    history_.events.push_back({history_.origin + seconds(second), kind, subject, detail});
+    history_.events.push_back({history_.origin + std::chrono::seconds(second), kind, subject, detail});
   }
   void alert(int second, const std::string& name, const std::string& about) {
     event(second, EventKind::kRoleChange, std::string(kAlertRole) + name, about);
