@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "harness/check/exemptions.h"
-#include "harness/check/service/window_index.h"
+#include "harness/check/time/window_index.h"
 
 namespace chamber {
 namespace {

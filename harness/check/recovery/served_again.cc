@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
-#include "harness/check/service/keys_in_use.h"
+#include "harness/check/recovery/keys_in_use.h"
 
 namespace chamber {
 namespace {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/recovery/keys_in_use.h"
 #include "harness/check/service/downtime.h"
-#include "harness/check/service/keys_in_use.h"
 #include "harness/check/service/kinds.h"
 
 namespace chamber {

@@ -7,7 +7,7 @@
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/kinds.h"
-#include "harness/check/service/window_index.h"
+#include "harness/check/time/window_index.h"
 #include "harness/history/begun.h"
 
 namespace chamber {

@@ -1,4 +1,4 @@
-#include "harness/check/service/keys_in_use.h"
+#include "harness/check/recovery/keys_in_use.h"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "harness/check/service/window_index.h"
+#include "harness/check/time/window_index.h"
 
 #include <gtest/gtest.h>
 
