@@ -177,7 +177,7 @@ TEST_F(Repository, ReportsAndRefusesARequiredScenarioThatNeedsKubernetes) {
   for (const std::string& text : {planned.out, ran.out, judged.out, text_of("out/summary.md"),
                                   text_of("out/matrix.html"), text_of("gate/gate.md"), text_of("gate/gate.json")}) {
     EXPECT_THAT(text, HasSubstr("failover/pod-evicted"));
-    EXPECT_THAT(text, HasSubstr("of the environment live is not applied: the scenario sets shamir"));
+    EXPECT_THAT(text, HasSubstr("vault.seal=transit of the environment live is not applied"));
   }
 }
 
