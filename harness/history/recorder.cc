@@ -176,6 +176,7 @@ Instant Recorder::Impl::end(const Ticket& ticket, const Completion& completion) 
   operation.end = end;
   operation.outcome = completion.outcome;
   if (completion.value) operation.value = completion.value;
+  if (completion.key) operation.key = *completion.key;
   operation.error = completion.error;
   operation.node = completion.node;
   operation.label = completion.label;

@@ -52,6 +52,7 @@ struct Completion {
   std::uint16_t node = 0;                      // from Recorder::name()
   std::span<const std::int64_t> payload = {};  // replaces the invocation's when not empty
   std::uint16_t label = 0;                     // from Recorder::name()
+  std::optional<std::uint64_t> key = {};       // replaces the invocation's
 };
 
 class Recorder {

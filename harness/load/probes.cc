@@ -58,6 +58,7 @@ void Probes::probe(std::unique_ptr<Client> client, const Invocation& request) {
   if (reply.outcome == Outcome::kOk && reply.label == kProbeRead) {
     completion.value = reply.value;
     completion.payload = reply.payload;
+    completion.key = reply.key;
     completion.label = recorder_->name(kProbeRead);
   }
   const Instant end = recorder_->end(ticket, completion);

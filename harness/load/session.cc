@@ -38,7 +38,8 @@ Session::Performed Session::perform(Client& client, Invocation invocation, Deadl
                                             .error = number_of(reply.error),
                                             .node = number_of(reply.node),
                                             .payload = reply.payload,
-                                            .label = number_of(reply.label)});
+                                            .label = number_of(reply.label),
+                                            .key = reply.key});
   } else {
     performed.start = now();
     performed.reply = client.run(invocation, deadline);

@@ -28,6 +28,7 @@ struct Reply {
   std::string node = {};                   // what answered, "" for unknown
   std::vector<std::int64_t> payload = {};  // what was read, where one value does not do
   std::string label = {};                  // see Operation::label
+  std::optional<std::uint64_t> key = {};   // of `payload`, where one answer has the data of several keys
 };
 
 inline constexpr const char* kCertificateExpired = "certificate expired";
