@@ -78,10 +78,12 @@ std::vector<FaultRecord> fault_records(const History& history) {
     if (step == nullptr && event.kind != EventKind::kFaultStart) continue;
     FaultRecord named = fault_of(event, std::exchange(note, nullptr));
     std::deque<std::size_t>& alike = open[{named.index, event.subject}];
-    if (step == nullptr) {
+    // A history from another tool may lack the start.
+    if (step == nullptr || alike.empty()) {
       alike.push_back(faults.size());
       faults.push_back(std::move(named));
-    } else if (!alike.empty()) {
+    }
+    if (step != nullptr) {
       // Without notes, a measurement is of the latest of equal faults, and the earliest ends first.
       const bool measures = step == &FaultRecord::proof || step == &FaultRecord::disproof;
       const auto lacks_step = [&](std::size_t one) { return faults[one].*step == nullptr; };

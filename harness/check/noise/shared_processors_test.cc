@@ -124,6 +124,7 @@ TEST(SharedProcessors, NoCrowdExplainsWhatHadNoServer) {
     builder.add("other", 8, Function::kWrite, 0, 1, 0, 20);
     for (std::int64_t at = 4000; at < 5000; at += 50) builder.add("w", 7, function, 0, 1, at, at + 20, Outcome::kFail);
     share(builder, "10");
+    builder.event(from, EventKind::kFaultStart, "kill a, b", "");
     builder.event(from, EventKind::kNote, std::string(kNoServerFor) + workload, "kill a, b");
     builder.event(from + 1, EventKind::kFaultUndo, "delay c", "");
     builder.event(from + 1000, EventKind::kFaultUndo, "kill a, b", "");

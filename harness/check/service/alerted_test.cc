@@ -53,6 +53,7 @@ TEST_F(AlertedTest, NoneIsAFailure) {
 
 TEST_F(AlertedTest, NoneIsAskedForAFaultThatWasNotDone) {
   event(11, EventKind::kFaultNotProved, "kill vault-1", "it still answers");
+  history_.sort();
   seen_until(40);
   EXPECT_EQ(alerted(), Judgement::kInconclusive);
 }
