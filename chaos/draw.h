@@ -3,7 +3,7 @@
 //
 // Time is divided into storms, in which faults come and overlap, and quiet periods, in which none is on and recovery
 // is judged; the last quiet period is the final heal. At no moment are more nodes of a component hurt than it
-// tolerates; a node counts as hurt for some time after its fault has ended (RandomRanges::aftermath).
+// tolerates; a node counts as affected for some time after its fault has ended (RandomRanges::aftermath).
 #pragma once
 
 #include <cstdint>
@@ -71,7 +71,7 @@ inline constexpr Duration kShortestQuiet = std::chrono::seconds(25);
 inline constexpr Duration kShortestChaos = std::chrono::minutes(1);
 
 // Draws from those kinds that say how (ActionDefinition::random) and that a component here can have. kInput when the
-// length is too short, or when nothing can be hurt: no component tolerates the loss of a node.
+// length is too short, or when no fault is possible: no component tolerates the loss of a node.
 [[nodiscard]] Result<ChaosSchedule> draw_schedule(const ChaosRequest& request,
                                                   const std::vector<ActionDefinition>& kinds);
 

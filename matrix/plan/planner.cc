@@ -26,7 +26,7 @@ constexpr double kKindLimitSeconds = 600;
 // How much a team's configuration stretches a scenario is known when it runs; the slowest Vault does so 8.5 times.
 constexpr double kMostStretch = 10;
 
-// What can be one part of a folder's name.
+// Makes the value usable as one part of a directory name.
 std::string as_name(std::string value) {
   std::ranges::replace_if(
       value, [](char c) { return c == '/' || c == '.'; }, '-');

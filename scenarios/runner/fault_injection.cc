@@ -35,7 +35,7 @@ bool is_of_servers(const Error& error) {
          error.kind() == ErrorKind::kSystem;
 }
 
-// Claims to hurt and doesn't: its proof must fail.
+// A fault without any effect, whose proof must fail.
 class Harmless final : public Fault {
  public:
   explicit Harmless(std::unique_ptr<Fault> claimed) : claimed_(std::move(claimed)) {}
