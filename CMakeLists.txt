@@ -6,7 +6,8 @@ include(Chamber)
 include(Install)
 enable_testing()
 
-# The order is the layer rule: a folder may link those above it, never those below.
+# The order is the layer rule: a library may link those above it, never those below. Libraries do not follow the
+# top-level folders: some in fixtures and chaos link the scenario language.
 add_subdirectory(harness/base)
 add_subdirectory(harness/document)
 add_subdirectory(harness/process)

@@ -70,10 +70,6 @@ Result<void> to_file(const std::filesystem::path& path, Level least) {
   return {};
 }
 
-void to_stderr(Level least) {
-  install(std::make_shared<spdlog::logger>("chamber", std::make_shared<spdlog::sinks::stderr_sink_mt>()), least);
-}
-
 void flush() {
   current()->flush();
 }

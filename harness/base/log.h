@@ -15,7 +15,6 @@ enum class Level { kDebug, kInfo, kWarn, kError };
 
 // Until this is called, warnings and errors go to standard error and the rest nowhere.
 Result<void> to_file(const std::filesystem::path& path, Level least);
-void to_stderr(Level least);
 // Writes what is buffered.
 void flush();
 

@@ -192,7 +192,6 @@ Result<Imported> ImportBuilder::finish() {
   CHAMBER_CHECK(find_unknowable());
   Imported imported;
   imported.suspicions = suspicions_of(history_, [this](std::size_t i) { return place(offsets_[i]); });
-  imported.assumptions = std::move(assumptions_);
   history_.sort();
   imported.history = std::move(history_);
   return imported;

@@ -70,7 +70,6 @@ class ImportBuilder {
   }
   // Of a text that ends here. kInput where an operation wrote what nobody can know.
   [[nodiscard]] Result<Imported> finish();
-  void assume(std::string what) { assumptions_.push_back(std::move(what)); }
 
  private:
   std::uint64_t text_number(std::string text);
@@ -85,7 +84,6 @@ class ImportBuilder {
   std::unordered_map<std::string, std::uint64_t> texts_;
   std::unordered_map<std::string, std::uint16_t> names_ = {{"", 0}};
   std::vector<std::int64_t> words_;  // of the payload that is being read
-  std::vector<std::string> assumptions_;
   bool late_values_ = false;  // what an operation wrote stood in its completion alone
 };
 

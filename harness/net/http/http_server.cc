@@ -49,7 +49,6 @@ struct Server::State {
   ServerOptions options;
   std::shared_ptr<TlsContext> tls;
   std::uint16_t port = 0;
-  std::atomic<std::uint64_t> accepted = 0;
   std::atomic<bool> stopping = false;
 
   std::mutex mutex;
@@ -67,7 +66,6 @@ void Server::State::accept_loop() {
     if (stopping || (items[0].revents & POLLIN) == 0) continue;
     Fd socket(accept4(listener.get(), nullptr, nullptr, SOCK_CLOEXEC));
     if (!socket.valid()) continue;
-    accepted.fetch_add(1, std::memory_order_relaxed);
     Result<Stream> stream = Stream::adopt(std::move(socket));
     if (!stream) continue;
     const std::lock_guard lock(mutex);
@@ -181,10 +179,6 @@ Result<std::unique_ptr<Server>> Server::start(Handler handler, const ServerOptio
 
 std::uint16_t Server::port() const {
   return state_->port;
-}
-
-std::uint64_t Server::connections_accepted() const {
-  return state_->accepted.load(std::memory_order_relaxed);
 }
 
 void Server::close_connections() {

@@ -41,7 +41,6 @@ class Server {
 
   // 0 when the listener is no TCP socket.
   [[nodiscard]] std::uint16_t port() const;
-  [[nodiscard]] std::uint64_t connections_accepted() const;
   // Closes the connections that stand; new ones are welcome.
   void close_connections();
 
