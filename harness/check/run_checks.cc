@@ -36,7 +36,8 @@ CheckResult run_one(const History& history, const Check& check) {
 
 // Keeps the finding, but takes it out of the verdict.
 void set_aside(const std::string& reason, CheckResult& result) {
-  if (result.judgement == Judgement::kFail) result.summary = "would fail: " + result.summary;
+  result.would_fail = result.judgement == Judgement::kFail;
+  if (result.would_fail) result.summary = "would fail: " + result.summary;
   result.judgement = Judgement::kPass;
   result.not_enforced = reason;
   result.budget.reset();
@@ -46,6 +47,7 @@ void set_aside(const std::string& reason, CheckResult& result) {
 void doubt(CheckResult& result) {
   if (result.judgement != Judgement::kFail) return;
   result.judgement = Judgement::kInconclusive;
+  result.undecided = Undecided::kClockJumped;
   result.summary = fmt::format("would fail, but the harness's clock jumped: {}", result.summary);
 }
 
@@ -145,6 +147,7 @@ class Excuses {
     result.evidence.push_back(fmt::format("{}{}: {}", without, fails ? " it fails too" : "", calm.summary));
     if (fails) return false;
     result.judgement = Judgement::kInconclusive;
+    result.undecided = without == kClients ? Undecided::kTooFewClients : Undecided::kMachineBusy;
     excused_.push_back(result.check);
     lacked_cpu_ = lacked_cpu_ || without != kClients;
     return true;

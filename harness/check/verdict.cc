@@ -15,6 +15,32 @@ using nlohmann::json;
 
 constexpr std::array<std::string_view, 3> kJudgementNames = {"pass", "fail", "inconclusive"};
 
+constexpr std::array<std::string_view, 11> kClassNames = {
+    "lost", "duplicated", "invented", "stale", "wrong_data", "unsafe", "down", "errors", "slow", "unhealthy", "other"};
+
+// The kind of every other check is its first word.
+constexpr auto kKindsOfSeveralWords = std::to_array<std::string_view>(
+    {"clock steady", "enough operations", "faults injected", "faults proved", "harness in time", "history complete",
+     "independent reads", "left as found", "no other alert", "no split brain", "nodes recovered", "service restored"});
+
+// A member that is left out while it is empty, zero or false.
+template <typename T, typename M>
+void add_unless_empty(doc::Object<T>& object, std::string key, M T::*member, const doc::Shape<M>& shape,
+                      std::string about) {
+  const auto set = [member, shape](T& one, const doc::Node& node, doc::Mistakes& mistakes) {
+    std::optional<M> value = shape.read(node, mistakes);
+    if (!value) return false;
+    one.*member = *std::move(value);
+    return true;
+  };
+  const auto get = [member, shape](const T& one) -> std::optional<doc::Json> {
+    doc::Json written = shape.write(one.*member);
+    if (written == shape.write(M{})) return std::nullopt;
+    return written;
+  };
+  object.field(std::move(key), std::move(about), false, shape.schema(), set, get);
+}
+
 doc::Shape<Duration> nanoseconds() {
   return doc::mapped<Duration, std::int64_t>(
       doc::whole({std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max()}),
@@ -46,9 +72,33 @@ doc::Shape<Bar> bar_shape() {
   return bar;
 }
 
+doc::Shape<Violation> violation_shape() {
+  const auto count = doc::count<std::uint64_t>();
+  doc::Object<Violation> found("a violation");
+  found.required("class", &Violation::type, violation_class_shape(), "")
+      .required("count", &Violation::count, count, "All of them, also the excused ones.")
+      .optional("from_ns", &Violation::from, nanoseconds(), "")
+      .optional("until_ns", &Violation::until, nanoseconds(), "");
+  add_unless_empty(found, "excused", &Violation::excused, count, "How many a fault is allowed to cause on this stack.");
+  add_unless_empty(found, "after_unknown_write", &Violation::after_unknown_write, count,
+                   "Lost writes that a write with an unknown outcome may have destroyed.");
+  add_unless_empty(found, "ongoing", &Violation::ongoing, doc::flag(), "It had not ended when the load did.");
+  add_unless_empty(found, "nodes", &Violation::nodes, doc::texts(), "");
+  add_unless_empty(found, "operations", &Violation::operations, doc::many(bar_shape()), "A few that show it.");
+  add_unless_empty(found, "detail", &Violation::detail, doc::any_text(), "");
+  return found;
+}
+
+doc::Shape<Undecided> undecided_shape() {
+  return doc::choice<Undecided>("a reason", {{"other", Undecided::kOther, ""},
+                                             {"clock_jumped", Undecided::kClockJumped, ""},
+                                             {"machine_busy", Undecided::kMachineBusy, ""},
+                                             {"too_few_clients", Undecided::kTooFewClients, ""},
+                                             {"fault_not_proven", Undecided::kFaultNotProven, ""},
+                                             {"too_short", Undecided::kTooShort, ""}});
+}
+
 doc::Shape<CheckResult> result_shape() {
-  const auto bars = doc::many(bar_shape());
-  const auto reason = doc::any_text();
   doc::Object<CheckResult> result("the result of a check");
   result.required("check", &CheckResult::check, doc::any_text(), "")
       .required("judgement", &CheckResult::judgement, judgement_shape(), "")
@@ -57,31 +107,22 @@ doc::Shape<CheckResult> result_shape() {
       .required("operations", &CheckResult::operations, doc::count<std::uint64_t>(),
                 "The number of operations checked.")
       .required("took_ns", &CheckResult::took, nanoseconds(), "")
-      .optional("budget", &CheckResult::budget, budget_shape(), "")
-      .field(
-          "drawing", "A violation, as operations over time.", false, bars.schema(),
-          [bars](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
-            auto drawing = bars.read(node, mistakes);
-            if (!drawing) return false;
-            one.drawing = *std::move(drawing);
-            return true;
-          },
-          [bars](const CheckResult& one) -> std::optional<doc::Json> {
-            if (one.drawing.empty()) return std::nullopt;
-            return bars.write(one.drawing);
-          })
-      .field(
-          "not_enforced", "Why the check ran but does not count toward the verdict.", false, reason.schema(),
-          [reason](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
-            auto text = reason.read(node, mistakes);
-            if (!text) return false;
-            one.not_enforced = *std::move(text);
-            return true;
-          },
-          [reason](const CheckResult& one) -> std::optional<doc::Json> {
-            if (one.not_enforced.empty()) return std::nullopt;
-            return reason.write(one.not_enforced);
-          });
+      .optional("budget", &CheckResult::budget, budget_shape(), "");
+  doc::add_derived<CheckResult, std::string>(result, "kind", doc::any_text(), &CheckResult::kind, "", false);
+  doc::add_derived<CheckResult, std::string>(result, "subject", doc::any_text(), &CheckResult::subject,
+                                             "The workload, role or action; may be empty.", false);
+  add_unless_empty(result, "drawing", &CheckResult::drawing, doc::many(bar_shape()),
+                   "A violation, as operations over time.");
+  add_unless_empty(result, "not_enforced", &CheckResult::not_enforced, doc::any_text(),
+                   "Why the check ran but does not count toward the verdict.");
+  add_unless_empty(result, "violations", &CheckResult::violations, doc::many(violation_shape()),
+                   "One for each class. A check that passes can have some too.");
+  add_unless_empty(result, "inconclusive_because", &CheckResult::undecided, undecided_shape(), "");
+  add_unless_empty(result, "would_fail", &CheckResult::would_fail, doc::flag(), "If it were enforced.");
+  add_unless_empty(result, "failed_before_fault", &CheckResult::failed_before_fault, doc::flag(),
+                   "It failed without the fault of a known defect.");
+  add_unless_empty(result, "rolled_back_by", &CheckResult::rolled_back_by, doc::any_text(),
+                   "The action that took back writes, which the check left out.");
   return result;
 }
 
@@ -89,6 +130,27 @@ doc::Shape<CheckResult> result_shape() {
 
 std::string_view to_string(Judgement judgement) {
   return kJudgementNames.at(static_cast<std::size_t>(judgement));
+}
+
+std::string_view to_string(ViolationClass type) {
+  return kClassNames.at(static_cast<std::size_t>(type));
+}
+
+std::string CheckResult::kind() const {
+  for (const std::string_view known : kKindsOfSeveralWords) {
+    if (check.starts_with(known)) return std::string(known);
+  }
+  return check.substr(0, check.find(' '));
+}
+
+std::string CheckResult::subject() const {
+  const std::string rest = check.substr(std::min(check.size(), kind().size() + 1));
+  return rest.substr(0, rest.find(' '));
+}
+
+const Violation* CheckResult::violation(ViolationClass type) const {
+  const auto found = std::ranges::find(violations, type, &Violation::type);
+  return found == violations.end() ? nullptr : &*found;
 }
 
 int exit_code(Judgement judgement) {
@@ -122,6 +184,14 @@ doc::Shape<Judgement> judgement_shape() {
   return doc::choice<Judgement>("a judgement", {{"pass", Judgement::kPass, ""},
                                                 {"fail", Judgement::kFail, ""},
                                                 {"inconclusive", Judgement::kInconclusive, "Never a pass."}});
+}
+
+doc::Shape<ViolationClass> violation_class_shape() {
+  std::vector<doc::Option<ViolationClass>> classes;
+  classes.reserve(kClassNames.size());
+  for (const std::string_view name : kClassNames)
+    classes.push_back({std::string(name), static_cast<ViolationClass>(classes.size()), ""});
+  return doc::choice<ViolationClass>("a class of violation", classes);
 }
 
 const doc::Shape<Verdict>& verdict_shape() {

@@ -45,6 +45,41 @@ struct Bar {
   std::optional<std::uint32_t> rank;  // place in the longest linearization found, none: could not be placed
 };
 
+// The gravest first. Those up to kWrongData are about data.
+enum class ViolationClass : std::uint8_t {
+  kLost,        // acknowledged writes that are gone for good
+  kDuplicated,  // writes that were applied more than once
+  kInvented,    // stored values whose write failed or was never sent
+  kStale,       // reads of an old value, while the newer one still existed
+  kWrongData,   // any other answers that contradict the acknowledged writes
+  kUnsafe,      // a broken guarantee that is not about stored data, such as two primaries
+  kDown,        // outages
+  kErrors,      // failed requests
+  kSlow,        // late answers
+  kUnhealthy,   // nodes
+  kOther,
+};
+
+[[nodiscard]] std::string_view to_string(ViolationClass type);
+
+// Everything of one class that a check found. Reports read this, and never a summary or the evidence.
+struct Violation {
+  ViolationClass type = ViolationClass::kOther;
+  std::uint64_t count = 0;                // all of them, also the excused ones
+  std::uint64_t excused = 0;              // that a fault is allowed to cause on this stack
+  std::uint64_t after_unknown_write = 0;  // lost writes that a write with an unknown outcome may have destroyed
+  // Since the run's origin. From the first to the last of them; for outages, the one that decided the check.
+  std::optional<Duration> from = {};
+  std::optional<Duration> until = {};
+  bool ongoing = false;                 // it had not ended when the load did
+  std::vector<std::string> nodes = {};  // that answered, or that are unhealthy
+  std::vector<Bar> operations = {};     // a few that show it
+  std::string detail = {};              // a clause for the report's answer; empty: it quotes the summary
+};
+
+// Why a check is inconclusive.
+enum class Undecided : std::uint8_t { kOther, kClockJumped, kMachineBusy, kTooFewClients, kFaultNotProven, kTooShort };
+
 inline constexpr std::size_t kMostEvidence = 20;  // lines, of most checks
 
 struct CheckResult {
@@ -59,6 +94,20 @@ struct CheckResult {
   // Why the check does not count: the stack does not guarantee it, or the scenario skips it. The judgement is then
   // pass, and the summary says what was found. Empty for a check that counts.
   std::string not_enforced = {};
+  // At most one of each class. A check that passes can have some too, such as a loss within its limit. Verdicts from
+  // before 0.7.0 have none, and none of the fields below.
+  std::vector<Violation> violations = {};
+  Undecided undecided = Undecided::kOther;
+  bool would_fail = false;           // if it were enforced
+  bool failed_before_fault = false;  // so a known defect that needs the fault does not explain it
+  std::string rolled_back_by = {};   // the action that took back writes, which the check left out
+
+  // "outage" and "vault.register" of "outage vault.register writes". The subject is a workload, role or action, or
+  // empty.
+  [[nodiscard]] std::string kind() const;
+  [[nodiscard]] std::string subject() const;
+  // Null if there is none.
+  [[nodiscard]] const Violation* violation(ViolationClass type) const;
 };
 
 struct Verdict {
@@ -70,6 +119,7 @@ struct Verdict {
 };
 
 [[nodiscard]] document::Shape<Judgement> judgement_shape();
+[[nodiscard]] document::Shape<ViolationClass> violation_class_shape();
 [[nodiscard]] const document::Shape<Verdict>& verdict_shape();
 [[nodiscard]] nlohmann::json to_json(const Verdict& verdict);
 [[nodiscard]] Result<Verdict> verdict_from_json(const nlohmann::json& object);

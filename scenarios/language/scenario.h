@@ -69,6 +69,9 @@ struct KnownDefect {
   Located<std::string> about;                         // one sentence
   std::optional<Located<std::string>> upstream = {};  // "minio/minio#18395"
   std::optional<Located<std::string>> after = {};     // the kind of fault that triggers it; none: any
+  std::optional<Located<std::vector<std::string>>> classes = {};  // of the violations that it causes; none: any
+  std::optional<Located<std::string>> log = {};                   // a text that the server logs when it happens
+  std::optional<Located<bool>> after_unknown_write = {};          // see Violation::after_unknown_write
 };
 
 // An invariant that is reported, but does not count toward the verdict.
