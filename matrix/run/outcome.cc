@@ -80,9 +80,14 @@ Facts facts_of(const nlohmann::json& result) {
   return facts;
 }
 
-// The first check of that judgement is the shortest sufficient evidence, a broken promise of safety before the rest.
+// The first check of that judgement is the shortest sufficient evidence: a loss, then a broken promise of safety, then
+// the rest.
 const nlohmann::json* telling_check(const nlohmann::json& results, const Attempt& attempt) {
   const std::string wanted = attempt.status == Status::kFailed ? "fail" : "inconclusive";
+  const auto loss = std::find_if(results.begin(), results.end(), [&](const nlohmann::json& check) {
+    return check.at("judgement") == wanted && check.value("/violations/0/class"_json_pointer, "") == "lost";
+  });
+  if (loss != results.end()) return &*loss;
   const nlohmann::json* first = nullptr;
   for (const nlohmann::json& check : results) {
     if (check.at("judgement") != wanted) continue;
@@ -90,6 +95,19 @@ const nlohmann::json* telling_check(const nlohmann::json& results, const Attempt
     if (!attempt.facts.violations.empty() && check.at("check") == attempt.facts.violations.front()) return &check;
   }
   return first;
+}
+
+// Empty for a check that names no violation.
+std::string cause_in_violations(const nlohmann::json& check) {
+  if (check.at("judgement") != "fail") return "";
+  std::string cause;
+  for (const nlohmann::json& violation : check.value("violations", nlohmann::json::array())) {
+    cause += cause.empty() ? check.at("check").get<std::string>() + ": " : ", ";
+    cause += violation.at("class").get<std::string>();
+    if (violation.value("ongoing", false)) cause += " until the end";
+    if (violation.contains("detail")) cause += " (" + without_numbers(violation.value("detail", "")) + ")";
+  }
+  return cause;
 }
 
 void explain(const nlohmann::json& result, Attempt& attempt) {
@@ -100,7 +118,8 @@ void explain(const nlohmann::json& result, Attempt& attempt) {
     const auto summary = check.at("summary").get<std::string>();
     const auto name = check.at("check").get<std::string>();
     attempt.why = shortened(name + ": " + summary);
-    attempt.cause = shortened(without_numbers(attempt.why));
+    const std::string cause = cause_in_violations(check);
+    attempt.cause = shortened(cause.empty() ? without_numbers(attempt.why) : cause);
     for (const nlohmann::json& line : check.at("evidence")) {
       if (attempt.evidence.size() == kMostEvidence) break;
       attempt.evidence.push_back(shortened(line.get<std::string>()));
