@@ -6,6 +6,8 @@
 #include <thread>
 #include <utility>
 
+#include "harness/base/eventually.h"
+
 namespace chamber {
 namespace {
 
@@ -94,7 +96,23 @@ Result<void> NodeStates::recover(const std::string& name, const std::stop_token&
   if (own.stop_requested() || (!recovered && (is_held || !node.faults.empty()))) return {};
   node.needs_recovery = false;
   node.is_given_up = !recovered;
+  if (node.is_given_up && tolerance_)
+    retries_.emplace_back([this, name](const std::stop_token& ended) { retry_recovery(name, ended); });
   return recovered;
+}
+
+void NodeStates::retry_recovery(const std::string& name, const std::stop_token& stop) {
+  constexpr std::chrono::seconds kBetweenAttempts{5};
+  while (substrate_.processes().is_held(name) || !recover_(name, stop)) {
+    if (!sleep_until(now() + kBetweenAttempts, stop)) return;
+  }
+  const std::lock_guard lock(mutex_);
+  nodes_.at(name).is_given_up = false;
+}
+
+void NodeStates::stop_retries() {
+  for (std::jthread& retry : retries_) retry.request_stop();
+  retries_.clear();
 }
 
 void NodeStates::keep_affected(const std::vector<std::string>& nodes) {

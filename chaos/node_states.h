@@ -10,6 +10,7 @@
 #include <set>
 #include <stop_token>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "harness/cell/substrate.h"
@@ -31,12 +32,15 @@ class NodeStates {
   // Before a fault is applied. An error says why it cannot be now. One that stops a node cancels its recovery.
   Result<void> begin(std::size_t fault, const std::vector<std::string>& nodes, const language::FaultEffects& effects);
   // After it was undone, or could not be applied. Recovers the nodes that it or an earlier fault restarted, unless
-  // another fault still stops them. Returns "NODE: PROBLEM" for each that did not recover.
+  // another fault still stops them. Returns "NODE: PROBLEM" for each that did not recover. With a tolerance, such a
+  // node keeps faults away from its component, so its recovery is tried again in the background.
   [[nodiscard]] std::vector<std::string> end(std::size_t fault, const std::vector<std::string>& restarted,
                                              const std::stop_token& stop);
   // These stay affected for the rest of the run, because a fault could not be undone.
   void keep_affected(const std::vector<std::string>& nodes);
-  // The nodes that did not recover.
+  // Ends the background recoveries, and waits for them. After the last end().
+  void stop_retries();
+  // The nodes that have not recovered.
   [[nodiscard]] std::set<std::string> given_up() const;
 
  private:
@@ -55,12 +59,14 @@ class NodeStates {
 
   Result<void> require_tolerated(const std::vector<std::string>& nodes, Tolerance& tolerance);
   Result<void> recover(const std::string& name, const std::stop_token& stop);
+  void retry_recovery(const std::string& name, const std::stop_token& stop);
 
   Substrate& substrate_;
   std::optional<Tolerance> tolerance_;
   Recover recover_;
   mutable std::mutex mutex_;
   std::map<std::string, Node> nodes_;
+  std::vector<std::jthread> retries_;  // after what they use
 };
 
 }  // namespace chamber

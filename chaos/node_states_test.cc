@@ -2,7 +2,10 @@
 
 #include <gmock/gmock.h>
 
+#include <atomic>
+
 #include "chaos/fake_substrate.h"
+#include "harness/base/eventually.h"
 
 namespace chamber {
 namespace {
@@ -116,6 +119,23 @@ TEST_F(OverlappingFaults, StayWithinWhatTheComponentTolerates) {
             "vault tolerates 1 affected node, and vault-0 is not recovered yet");
   EXPECT_THAT(states.end(0, {}, {}), testing::IsEmpty());
   EXPECT_TRUE(states.begin(1, {"vault-1"}, {}));
+}
+
+TEST_F(OverlappingFaults, ALateRecoveryIsReportedAndThenFreesItsComponent) {
+  const Deadline deadline = Deadline::in(std::chrono::seconds(30));
+  std::atomic<int> attempts = 0;
+  std::atomic<bool> has_database = false;
+  const auto start = [&] { return has_database ? Result<void>() : fail(ErrorKind::kUnavailable, "no database"); };
+  NodeStates states(substrate_, NodeStates::Tolerance{{"vault", 1}},
+                    [&](const std::string&, const std::stop_token& stop) {
+                      return ++attempts == 1 ? start() : eventually({"the database", deadline, stop}, start);
+                    });
+  ASSERT_TRUE(states.begin(0, {"vault-0"}, {}));
+  EXPECT_THAT(states.end(0, {"vault-0"}, {}), testing::ElementsAre("vault-0: no database"));
+  EXPECT_FALSE(states.begin(1, {"vault-1"}, {}));
+  has_database = true;
+  EXPECT_TRUE(eventually({"the next fault", deadline}, [&] { return states.begin(1, {"vault-1"}, {}); }));
+  EXPECT_THAT(states.given_up(), testing::IsEmpty());
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "chaos/fault.h"
 #include "harness/base/eventually.h"
+#include "harness/cell/target_list.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -18,6 +19,12 @@ constexpr Duration kLeastHarm = std::chrono::seconds(1);
 // So long one that is done in a moment may be late.
 constexpr Duration kPatience = std::chrono::seconds(15);
 constexpr Duration kLook = milliseconds(200);
+// A guard admits a fault at most so long before its start.
+constexpr Duration kAdmittedAhead = std::chrono::seconds(5);
+
+std::string component_of_entry(const language::FaultEntry& fault) {
+  return component_named_by(fault.target ? targets_in(**fault.target).front() : *fault.kind);
+}
 
 std::optional<NodeStates::Tolerance> tolerance_of(const language::Plan& plan) {
   if (!*plan.within_tolerance) return std::nullopt;
@@ -61,24 +68,62 @@ void FaultSchedule::start_each() {
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
   std::stable_sort(order.begin(), order.end(),
                    [&](std::size_t a, std::size_t b) { return *faults[a].at < *faults[b].at; });
-  for (const std::size_t index : order) {
-    if (!sleep_until(time_of(*faults[index].at), request_.stop)) return;
+  // A guard takes its time, so the clock stops for it. A random schedule keeps its length instead.
+  const bool stops_for_guard = request_.guard != nullptr && !*request_.plan.within_tolerance;
+  Admitted admitted;
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    const std::size_t index = order[i];
+    if (!sleep_until(time_of(*faults[index].at), request_.stop)) break;
     running_.remove_if([](const Running& running) { return running.ended.load(); });
+    std::function<Result<void>()> work = [this, index] { return carry_out(request_.plan.faults[index], index); };
+    if (stops_for_guard) {
+      if (!admitted.contains(index)) stop_clock_for([&] { admit_ahead(std::span(order).subspan(i), admitted); });
+      if (request_.stop.stop_requested()) break;
+      // The wait for a later fault must not make this one last longer.
+      InjectionContext context = context_;
+      context.time_of = [begin = time_of({})](Duration since_begin) { return begin + since_begin; };
+      work = [this, index, context, chosen = admitted.at(index)] { return inject(index, chosen, context); };
+      admitted.erase(index);
+    }
     Running& running = running_.emplace_back();
-    running.thread = std::jthread([this, index, &running] {
-      ends_[index] = carry_out(request_.plan.faults[index], index);
+    running.index = index;
+    running.thread = std::jthread([this, &running, work = std::move(work)] {
+      ends_[running.index] = work();
       running.ended = true;
     });
     const language::FaultSpec* const spec = language::standard_vocabulary().fault(*faults[index].kind);
-    if (spec != nullptr && spec->stops_clock) stop_clock_for(running.thread);
+    if (spec != nullptr && spec->stops_clock) stop_clock_for([&running] { running.thread.join(); });
+  }
+  for (const auto& [index, chosen] : admitted) {
+    if (chosen) request_.guard->release(faults[index]);
   }
 }
 
-void FaultSchedule::stop_clock_for(std::jthread& fault) {
+void FaultSchedule::admit_ahead(std::span<const std::size_t> coming, Admitted& admitted) {
+  const auto& faults = request_.plan.faults;
+  // A fault can move the roles of its component, so the next target there is not known yet.
+  std::set<std::string> busy;
+  for (const Running& running : running_) busy.insert(component_of_entry(faults[running.index]));
+  for (const std::size_t index : coming) {
+    const language::FaultEntry& entry = faults[index];
+    if (*entry.at > *faults[coming.front()].at + kAdmittedAhead) return;
+    const bool is_free = busy.insert(component_of_entry(entry)).second;
+    if (admitted.contains(index) || (!is_free && index != coming.front())) continue;
+    admitted.emplace(index, admit(entry, choose(entry, index), std::max(latest_start(entry), now() + kPatience)));
+  }
+}
+
+Result<FaultSchedule::Chosen> FaultSchedule::admit(const language::FaultEntry& entry, Result<Chosen> chosen,
+                                                   Instant latest) const {
+  if (chosen && request_.guard != nullptr) CHAMBER_CHECK(request_.guard->admit(entry, chosen->nodes, latest));
+  return chosen;
+}
+
+void FaultSchedule::stop_clock_for(const std::function<void()>& work) {
   std::unique_lock lock(clock_mutex_);
   stopped_since_ = now();
   lock.unlock();
-  fault.join();
+  work();
   lock.lock();
   postponed_ += now() - *stopped_since_;
   stopped_since_.reset();
@@ -92,6 +137,7 @@ Duration FaultSchedule::postponed() const {
 Result<std::vector<FaultOutcome>> FaultSchedule::finish() {
   starter_.join();
   running_.clear();
+  states_.stop_retries();
   for (const Result<void>& end : ends_) {
     if (!end) return tl::unexpected(end.error());
   }
@@ -152,19 +198,21 @@ Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::si
     tell(fmt::format("skipped {}: {}", entry.name(), chosen.error().message()));
     return {};
   }
+  return inject(index, admit(entry, std::move(chosen), latest_start(entry)), context_);
+}
+
+Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context) {
+  const language::FaultEntry& entry = request_.plan.faults[index];
   outcomes_[index].name = entry.name();
-  FaultInjection injection(context_, index);
-  SafetyGuard* const guard = request_.guard;
-  Result<void> admitted = chosen ? Result<void>() : tl::unexpected(chosen.error());
-  if (admitted && guard != nullptr) admitted = guard->admit(entry, chosen->nodes, latest_start(entry));
+  FaultInjection injection(context, index);
   if (!admitted) {
     injection.not_done(admitted.error());
     return {};
   }
-  roles_.fault_begins(entry, chosen->nodes);
-  Result<void> ended = injection.run(chosen->nodes, chosen->random, outcomes_[index]);
+  roles_.fault_begins(entry, admitted->nodes);
+  Result<void> ended = injection.run(admitted->nodes, admitted->random, outcomes_[index]);
   roles_.fault_ends(entry);
-  if (guard != nullptr) guard->release(entry);
+  if (request_.guard != nullptr) request_.guard->release(entry);
   return ended;
 }
 
