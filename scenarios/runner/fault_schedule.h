@@ -2,11 +2,14 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <list>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <thread>
 #include <vector>
@@ -32,12 +35,13 @@ class FaultSchedule {
   [[nodiscard]] std::set<std::string> given_up() const { return states_.given_up(); }
   // What is on now, for people. Any thread.
   [[nodiscard]] std::vector<std::string> under_way() const;
-  // How long the scenario's clock has stood still so far (FaultSpec::stops_clock). Any thread.
+  // How long the scenario's clock has stood still so far (FaultSpec::stops_clock, or for the guard). Any thread.
   [[nodiscard]] Duration postponed() const;
 
  private:
   // A fault that is being carried out, or was.
   struct Running {
+    std::size_t index = 0;
     std::atomic<bool> ended = false;
     std::jthread thread;
   };
@@ -47,11 +51,17 @@ class FaultSchedule {
     Random random;
   };
 
+  using Admitted = std::map<std::size_t, Result<Chosen>>;  // by index
+
   void start_each();
+  // Asks the guard about the first of these faults, and about those that soon follow it on other components.
+  void admit_ahead(std::span<const std::size_t> coming, Admitted& admitted);
+  Result<Chosen> admit(const language::FaultEntry& entry, Result<Chosen> chosen, Instant latest) const;
   // When the scenario's clock shows this time, unless it is stopped before.
   [[nodiscard]] Instant time_of(Duration since_begin) const { return begin_ + postponed() + since_begin; }
-  void stop_clock_for(std::jthread& fault);
+  void stop_clock_for(const std::function<void()>& work);
   Result<void> carry_out(const language::FaultEntry& entry, std::size_t index);
+  Result<void> inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context);
   // After this a fault that has to wait is not worth starting.
   [[nodiscard]] Instant latest_start(const language::FaultEntry& entry) const;
   // Resolved anew at each call, with the same draws.

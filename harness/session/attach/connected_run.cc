@@ -27,6 +27,8 @@ constexpr Duration kConnectTime = std::chrono::seconds(60);
 constexpr Duration kRemovalTime = attach::kCleanUpTime - std::chrono::seconds(15);
 constexpr Duration kHealthyBeforeLoad = std::chrono::seconds(30);
 constexpr Duration kSecondExamination = std::chrono::seconds(10);
+// The waits for the admission of faults prolong the load.
+constexpr Duration kBeyondRunLimit = std::chrono::seconds(30);
 // Kubernetes kills the pod soon after it, and the result must be recorded before that.
 constexpr Duration kExaminationAfterSignal = attach::kCleanUpTime - std::chrono::seconds(30);
 
@@ -290,6 +292,8 @@ class Attachment {
     OutageWatch outages = CHAMBER_TRY(OutageWatch::of(run_.plan, CHAMBER_TRY(platform.budgets())));
     const auto live = [&](const LiveView& view) {
       if (const Result<void> served = outages.look(view); !served) conditions.stop(served.error().message());
+      if (std::min(view.at, view.of) > work_.cluster.file.limits.run + kBeyondRunLimit)
+        conditions.stop("the waits for its faults made the load last longer than limits.run");
       work_.tell(live_json(view));
     };
     const RunRequest request{
