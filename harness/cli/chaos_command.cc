@@ -11,6 +11,7 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/substrates/attach/substrate/attached_substrate.h"
+#include "harness/check/violations.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/results_command.h"
 #include "harness/document/parse.h"
@@ -98,20 +99,9 @@ class Shrinking {
     progress_.line(
         fmt::format("trial {}: {} of {} faults, {}", trials_, kept.size(), plan_.faults.size(), human(*plan.duration)));
     const PlanRunEnd end = CHAMBER_TRY(run_in_own_cell(run_of(options_, plan, folder), progress_));
-    if (!same_failure(end.verdict)) return false;
+    if (!has_same_failure(failed_.verdict, end.verdict)) return false;
     smallest_folder_ = end.folder;
     return true;
-  }
-
-  // Some check that failed at first fails again: another failure would be another story.
-  [[nodiscard]] bool same_failure(const Verdict& verdict) const {
-    for (const CheckResult& first : failed_.verdict.results) {
-      if (first.judgement != Judgement::kFail) continue;
-      for (const CheckResult& again : verdict.results) {
-        if (again.check == first.check && again.judgement == Judgement::kFail) return true;
-      }
-    }
-    return false;
   }
 
   const ChaosOptions& options_;
@@ -147,7 +137,7 @@ Result<void> require_some_fault(const AttachedPlatform& platform) {
   for (const FoundComponent& found : platform.survey.components) {
     for (const ActionDefinition& fault : fault_definitions()) {
       if (!fault.random || !found.replaces_ours) continue;
-      if (attach::agents_for(fault.spec.name).empty() && !replaces_pod(fault.spec.name)) continue;
+      if (!is_attachable_fault(fault.spec.name)) continue;
       const std::string why = why_fault_refused(platform, fault.spec.name, found.component);
       is_any_allowed = is_any_allowed || why.empty();
       if (!why.empty()) refused[why].push_back(fmt::format("{} {}", fault.spec.name, found.component));
@@ -172,17 +162,32 @@ void limit_to_attached(const AttachedPlatform& platform, ChaosPlanRequest& reque
   };
 }
 
+// The limits on node counts are those of the servers that chamber sets up.
+language::Vocabulary with_attached_node_counts(language::Vocabulary vocabulary, const AttachedPlatform& platform) {
+  for (language::ComponentSpec& spec : vocabulary.components) {
+    for (const FoundComponent& found : platform.survey.components) {
+      if (found.component != spec.name) continue;
+      spec.most = std::max<std::int64_t>(spec.most, std::ssize(found.pods));
+      spec.impossible.erase(std::ssize(found.pods));
+    }
+  }
+  return vocabulary;
+}
+
 // A schedule that fits the platform is kept, because released seeds must keep their faults.
 Result<ChaosPlan> draw_for(const Target& target, ChaosPlanRequest request) {
-  ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, language::standard_vocabulary()));
+  language::Vocabulary vocabulary = language::standard_vocabulary();
+  if (target.is_attached()) vocabulary = with_attached_node_counts(vocabulary, *CHAMBER_TRY(target.attached()));
+  ChaosPlan made = CHAMBER_TRY(make_chaos_plan(request, vocabulary));
   request.lacks = CHAMBER_TRY(target.lacks(made.plan));
   const auto is_hit = [&](const std::string& name) { return !language::fault_of(made.plan, name).empty(); };
   if (std::ranges::none_of(request.lacks, is_hit)) return made;
-  return make_chaos_plan(request, language::standard_vocabulary());
+  return make_chaos_plan(request, vocabulary);
 }
 
 Result<void> use_real_times(const Target& target, ChaosPlan& made) {
   const TeamPlatform platform = CHAMBER_TRY(target.expected_platform(made.plan));
+  const double stretched_already = made.plan.stretch ? made.plan.stretch->factor : 1;
   made.plan = CHAMBER_TRY(stretched_within_duration(platform, made.plan));
   if (target.is_attached()) {
     const Duration longest = CHAMBER_TRY(target.attached())->cluster.file.limits.fault;
@@ -190,7 +195,7 @@ Result<void> use_real_times(const Target& target, ChaosPlan& made) {
       if (fault.length && **fault.length > longest) *fault.length = {longest, document::Source::said("limits.fault")};
     }
   }
-  made.schedule = with_times_of(made.plan, made.schedule);
+  made.schedule = with_times_of(made.plan, made.schedule, stretched_already);
   return {};
 }
 
@@ -202,7 +207,7 @@ Result<int> print_schedule(const ChaosOptions& options, const Target& target, co
   const std::string needs =
       CHAMBER_TRY(admit_long_run(made.plan, target, options.out.empty() ? options.common.runs : options.out));
   CHAMBER_CHECK(target.require_possible(made.plan));
-  for (const std::string& note : {language::stretch_note(made.plan), needs}) {
+  for (const std::string& note : {language::stretch_note(made.plan), language::scaled_limits_note(made.plan), needs}) {
     if (!note.empty()) std::fputs((note + "\n").c_str(), stderr);
   }
   return 0;

@@ -41,14 +41,17 @@ class Admission(unittest.TestCase):
         (self.directory / "kubectl").write_text(KUBECTL)
         (self.directory / "kubectl").chmod(0o700)
         self.write("chamber", metadata={"uid": "u-1"})
-        self.write("team", metadata={"name": "team", "annotations": {"chamber/consent": "u-1 pod until 2999-01-01"}})
-        self.write("clusters", items=[named("main", spec={"instances": 3, "maxSyncReplicas": 1})])
+        self.consent()
+        self.write("clusters", items=[named("main", spec={"instances": 3, "postgresql": {"synchronous": {"number": 1}}})])
         self.write("services", items=[named("main-rw", spec={"clusterIP": "127.0.0.1", "ports": [{"port": 5432}]})])
         self.write_full_budget("primary")
         self.write_pods("/var/lib/postgresql/data")
 
     def write(self, name: str, **fields: Any) -> None:
         (self.directory / f"{name}.json").write_text(json.dumps(fields))
+
+    def consent(self, more: str = "") -> None:
+        self.write("team", metadata={"name": "team", "annotations": {"chamber/consent": f"u-1 pod until 2999-01-01 {more}"}})
 
     def write_full_budget(self, role: str) -> None:
         spec = {"minAvailable": 1, "selector": {"matchLabels": {"cnpg.io/instanceRole": role}}}
@@ -92,6 +95,27 @@ class Admission(unittest.TestCase):
         self.expect_refusal("is on no volume")
         self.expect(3, "not run: no fault can be injected", "chaos", "--for", "2m", "--on", "staging.yaml")
 
+    def test_an_asynchronous_database_needs_the_owners_consent(self) -> None:
+        self.write("clusters", items=[named("main", spec={"instances": 3})])
+        self.expect_refusal("`accept lost-commits`")
+        self.expect(3, r"lost-commits(.|\n)*no fault can be injected", "chaos", "--for", "20m", "--on", "staging.yaml")
+        self.consent("accept lost-commits")
+        self.expect(0, "accepts the risk `lost-commits`", "run", SCENARIO, "--on", "staging.yaml", "--plan-only")
+
+    def test_chaos_draws_from_all_nodes_however_many_there_are(self) -> None:
+        container = {"name": "minio", "args": ["server", "/data"], "volumeMounts": [{"name": "claim", "mountPath": "/data"}]}
+        spec = {"containers": [container], "volumes": [{"name": "claim", "persistentVolumeClaim": {}}]}
+        self.write("services", items=[named("files", spec={"clusterIP": "127.0.0.1", "ports": [{"port": 9000}]})])
+        for nodes, pattern in ((16, r"objectstore-1\d"), (3, "objectstore-2")):
+            pods = []
+            for name in (f"files-{number}" for number in range(nodes)):
+                metadata = {"labels": {"app": "minio", "release": "files", "statefulset.kubernetes.io/pod-name": name},
+                            "ownerReferences": [{"kind": "StatefulSet", "name": "files"}]}
+                pods.append(named(name, metadata=metadata, spec=spec, status={"phase": "Running"}))
+            self.write("pods", items=pods)
+            self.write("statefulsets", items=[named("files", spec={"replicas": nodes})])
+            self.expect(0, pattern, "chaos", "--for", "20m", "--seed", "1", "--on", "staging.yaml", "--plan-only")
+
     def test_a_switchover_needs_the_owners_opt_in_and_current_grants(self) -> None:
         command = ("run", "postgres-switchover", "--on", "staging.yaml", "--plan-only")
         self.expect(3, "patch clusters/status.*operator_rights: true", *command)
@@ -104,10 +128,12 @@ class Admission(unittest.TestCase):
         command = ("chaos", "--for", "20m", "--seed", "1", "--on", "staging.yaml", "--plan-only")
         self.expect(0, "postgres.sync", *command)
         self.write("clusters", items=[named("main", spec={"instances": 3})])
+        self.consent("accept lost-commits")
         self.assertNotIn("postgres.sync", self.expect(0, "postgres.primary", *command))
 
     def test_chaos_lasts_as_long_as_asked_on_a_slow_platform(self) -> None:
         self.write("clusters", items=[named("main", spec={"instances": 3, "failoverDelay": 60})])
+        self.consent("accept lost-commits")
         command = ("chaos", "--seed", "1", "--on", "staging.yaml", "--plan-only", "--for")
         plan = json.loads(self.expect(0, "times as long", *command, "20m", "--json"))["plan"]
         self.assertEqual(plan["duration"], "20m")

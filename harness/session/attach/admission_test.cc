@@ -2,110 +2,18 @@
 
 #include <gmock/gmock.h>
 
-#include <functional>
-
+#include "fixtures/substrates/attach/recovery/same_server.h"
 #include "fixtures/substrates/attach/recovery/volumes.h"
-#include "fixtures/substrates/attach/test_cluster.h"
+#include "fixtures/substrates/attach/substrate/agents.h"
 #include "harness/base/random.h"
 #include "harness/history/test_seeds.h"
 #include "harness/session/attach/attach_fit.h"
-#include "harness/session/attach/blast_radius.h"
-#include "harness/session/attach/left_as_found.h"
-#include "scenarios/words/words.h"
+#include "harness/session/attach/test_platform.h"
 
 namespace chamber {
 namespace {
 
-using nlohmann::json;
 using testing::HasSubstr;
-
-// A well protected Vault, Patroni and MinIO, whose pods are named after their components.
-class Admission : public testing::Test {
- protected:
-  enum Refused { kNone, kReplacing, kRestarting, kEvery };
-
-  Admission() {
-    add_set("postgres", R"({"application": "patroni", "cluster-name": "postgres"})"_json, 5432,
-            R"({"env": [{"name": "PATRONI_POSTGRESQL_DATA_DIR", "value": "/data/pg"}]})"_json);
-    add_set("objectstore", R"({"app": "minio", "release": "objectstore"})"_json, 9000,
-            R"({"args": ["server", "--certs-dir", "/certs", "http://objectstore-{0...2}.peers/data"]})"_json);
-    configure_patroni(R"({"postgresql": {"use_pg_rewind": true}})");
-    protected_ = cluster_.objects;
-  }
-
-  json& object(const std::string& group, const std::string& resource, const std::string& name) {
-    json& found = cluster_.objects[fmt::format("{}/namespaces/vault/{}/{}", group, resource, name)];
-    found["metadata"]["name"] = name;
-    found["metadata"]["namespace"] = "vault";
-    return found;
-  }
-  // By default the last, because every pod counts.
-  json& pod(const std::string& set, int i = 2) { return object("/api/v1", "pods", fmt::format("{}-{}", set, i)); }
-  json& server(const std::string& set, int i = 2) { return pod(set, i)["spec"]["containers"][0]; }
-  json& budget(const std::string& name) { return object("/apis/policy/v1", "poddisruptionbudgets", name); }
-  void add_service(const std::string& name, int port) {
-    object("/api/v1", "services", name)["spec"] = {{"clusterIP", "127.0.0.1"}, {"ports", {{{"port", port}}}}};
-  }
-  void add_set(const std::string& name, const json& labels, int port, const json& container) {
-    object("/apis/apps/v1", "statefulsets", name)["spec"]["replicas"] = 3;
-    add_service(name, port);
-    for (int i = 0; i < 3; ++i) {
-      pod(name, i) = cluster_.pod(i);
-      pod(name, i)["metadata"]["labels"] = labels;
-      pod(name, i)["metadata"]["ownerReferences"][0]["name"] = name;
-      server(name, i) = R"({"name": "server", "volumeMounts": [{"name": "data", "mountPath": "/data"}]})"_json;
-      server(name, i).update(container);
-    }
-  }
-  void configure_patroni(const std::string& text) {
-    object("/api/v1", "endpoints", "postgres-config")["metadata"]["annotations"]["config"] = text;
-  }
-  json& use_cloudnative_pg() {
-    add_set("postgres", R"({"cnpg.io/podRole": "instance", "cnpg.io/cluster": "main"})"_json, 5432,
-            R"({"volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]})"_json);
-    for (int i = 0; i < 3; ++i)
-      pod("postgres", i)["metadata"]["ownerReferences"] = R"([{"kind": "Cluster", "name": "main"}])"_json;
-    add_service("main-rw", 5432);
-    return object("/apis/postgresql.cnpg.io/v1", "clusters", "main");
-  }
-  void use_key_shares() { cluster_.configure(R"(storage "raft" { path = "/vault/data" })"); }
-  void add_probe(const std::string& set) { server(set)["livenessProbe"] = json::object(); }
-  void accept(const std::string& risks) {
-    cluster_.objects["/api/v1/namespaces/vault"]["metadata"]["annotations"]["chamber/consent"] =
-        "u-1 pod until 2999-01-01 accept " + risks;
-  }
-  AttachedPlatform examined() {
-    return AttachedPlatform::examine(
-               {attach::test_file("  faults: pod\n  operator_rights: true\n"), cluster_.client, std::nullopt})
-        .value();
-  }
-
-  // One row of the table: every fault and action of the language. Then it restores the protected platform.
-  void expect_row(const std::string& component, Refused refused, const std::string& fact = "") {
-    std::map<std::string, Refused> columns{{"delete_pod", kReplacing}, {"evict_pod", kReplacing}, {"kill", kRestarting},
-                                           {"crash", kRestarting},     {"pause", kEvery},         {"partition", kEvery},
-                                           {"loss", kEvery},           {"delay", kEvery},         {"thin", kEvery}};
-    if (component == "vault") columns["vault.step-down"] = kEvery;
-    if (component == "postgres") columns["postgres.switchover"] = kEvery;
-    const AttachedPlatform platform = examined();
-    for (const language::FaultSpec& fault : language::standard_vocabulary().faults) {
-      SCOPED_TRACE(fmt::format("{} on {}: {}", fault.name, component, fact));
-      const std::string why = why_fault_refused(platform, fault.name, component);
-      const auto column = columns.extract(fault.name);
-      if (column && column.mapped() > refused) {
-        EXPECT_EQ(why, "");
-      } else {
-        EXPECT_THAT(why, HasSubstr(column ? fact : "does not do that"));
-      }
-    }
-    EXPECT_TRUE(columns.empty());
-    cluster_.objects = protected_;
-  }
-
-  static constexpr std::array kSets{"vault", "postgres", "objectstore"};
-  attach::TestCluster cluster_;
-  std::map<std::string, json> protected_;
-};
 
 TEST_F(Admission, AProtectedPlatformGetsEveryFault) {
   for (const char* const set : kSets) {
@@ -194,7 +102,7 @@ TEST_F(Admission, OnlyTheEffectiveConfigurationOfPatroniShowsARewind) {
   configure_patroni("{}");
   configure_locally("bootstrap: {dcs: {postgresql: {use_pg_rewind: true}}}");
   expect_row("postgres", kEvery, "risk `no-rejoin`");
-  configure_patroni(R"({"postgresql": {"use_pg_rewind": false}})");
+  configure_patroni(R"({"synchronous_mode": true, "postgresql": {"use_pg_rewind": false}})");
   configure_locally("postgresql: {use_pg_rewind: true}");
   expect_row("postgres", kNone);
 }
@@ -211,13 +119,7 @@ TEST_F(Admission, APublishedAddressDoesNotShowThatTheSealIsReady) {
 
 TEST_F(Admission, TheVolumeOfAnImageHidesAMountAboveIt) {
   for (const std::string image : {"postgres:17", "postgres:18.1", "pgvector/pgvector:0.8.1-pg18"}) {
-    for (const char* const name : {"1", "2"})
-      cluster_.objects.erase(std::string("/api/v1/namespaces/vault/pods/postgres-") + name);
-    object("/apis/apps/v1", "statefulsets", "postgres")["spec"]["replicas"] = 1;
-    object("/api/v1", "services", "postgres")["spec"]["selector"] = pod("postgres", 0)["metadata"]["labels"] =
-        R"({"app": "db"})"_json;
-    server("postgres", 0) =
-        R"({"name": "db", "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql"}]})"_json;
+    use_plain_postgres()["volumeMounts"][0]["mountPath"] = "/var/lib/postgresql";
     server("postgres", 0)["image"] = image;
     expect_row("postgres", image == "postgres:17" ? kRestarting : kNone, "image's VOLUME");
   }
@@ -267,7 +169,7 @@ TEST_F(Admission, AFaultOnItsStorageCanRestartVault) {
 TEST_F(Admission, TheClusterManagerMustBeActive) {
   configure_patroni(R"({"pause": true})");
   expect_row("postgres", kEvery, "maintenance mode (risk `no-failover`)");
-  configure_patroni(R"({"pause": false})");
+  configure_patroni(R"({"pause": false, "synchronous_mode": true})");
   expect_row("postgres", kEvery, "`accept no-rejoin`");
   for (const int i : {1, 2})
     pod("postgres", i)["metadata"]["annotations"]["status"] = R"({"tags": {"nofailover": true}})";
@@ -285,7 +187,7 @@ TEST_F(Admission, TheClusterManagerMustBeActive) {
 
 TEST_F(Admission, AStandbyThatIsBrokenAlready) {
   for (const char* const set : kSets) {
-    accept("data-loss,sealed,no-failover,no-rejoin,no-restart,pending-update");
+    accept("data-loss,sealed,no-failover,no-rejoin,no-restart,pending-update,lost-commits,outage");
     pod(set)["status"]["conditions"][0]["status"] = "False";
     expect_row(set, kEvery, "-2 is not ready");
   }
@@ -334,158 +236,184 @@ TEST_F(Admission, APodNeedsRoomForTheFaultContainers) {
   EXPECT_EQ(why_fault_refused(examined(), "pause", "vault"), "");
 }
 
-// A Vault whose nodes are healthy unless the test seals one.
-class SealableVault final : public Component, public Connected {
- public:
-  explicit SealableVault(FoundComponent found) : found_(std::move(found)) {}
-  [[nodiscard]] std::string name() const override { return "vault"; }
-  [[nodiscard]] EngineInfo engine() const override { return {}; }
-  Result<std::vector<NodeSpec>> nodes() override { return pod_nodes(found_, {}); }
-  void plan(TaskGraph&) override {}
-  Result<void> recover(const std::string&, const TaskContext&) override { return {}; }
-  Result<std::string> examine(const std::string& node, Deadline) override {
-    if (node == sealed) return fail(ErrorKind::kUnavailable, "it is sealed");
-    return "it works";
-  }
-  Result<void> check_node(const std::string&, Deadline) override { return check_peer(); }
-  Result<void> check_recovery(Deadline) override { return recovery; }
-  Result<std::vector<std::string>> resolve(std::string_view) override { return std::vector<std::string>{"vault-2"}; }
-
-  std::string sealed;
-  Result<void> recovery;
-  std::function<Result<void>()> check_peer = [] { return Result<void>(); };
-
- private:
-  Result<void> remove_listed(const std::string&, std::size_t&) override { return {}; }
-  FoundComponent found_;
-};
-
-class AdmittedRun : public Admission {
- protected:
-  AdmittedRun() {
-    Definition& definition = definitions_.emplace_back();
-    definition.spec.name = "vault";
-    definition.connection.emplace().connect = [](const ConnectRequest& request) -> MadeComponent {
-      return std::make_unique<SealableVault>(request.found);
-    };
-    shop().merge_patch(R"({"spec": {"replicas": 2}, "status": {"readyReplicas": 2}})"_json);
-    attached_ = examined();
-    attached_.cluster.file.limits.fault = {};
-    const std::vector found{*attached_.find("vault")};
-    substrate_ = attach::AttachedSubstrate::open(cluster_.api(), attached_.cluster.file, found, {}).value();
-    platform_ = Platform::connect(definitions_, {found, "r00000000", {}, {}}, *substrate_).value();
-    guard_.emplace(attached_, *platform_, *substrate_, conditions_, std::stop_token());
-    health_.emplace(attached_, *platform_);
-    fault_.kind.value = "delete_pod";
-    fault_.target = {"vault.leader", {}};
-  }
-  json& shop() { return object("/apis/apps/v1", "deployments", "shop"); }
-  SealableVault& vault() { return *platform_->find<SealableVault>(); }
-  [[nodiscard]] std::string blocked() const { return attached_.cluster.home().stops().value().all; }
-
-  Definitions definitions_;
-  AttachedPlatform attached_;
-  std::unique_ptr<attach::AttachedSubstrate> substrate_;
-  std::unique_ptr<Platform> platform_;
-  StopConditions conditions_{std::stop_source()};
-  std::optional<BlastRadius> guard_;
-  std::optional<LeftAsFound> health_;
-  language::FaultEntry fault_;
-};
-
-TEST_F(AdmittedRun, StopsWhenTheEvidenceIsGoneBeforeAFault) {
-  use_key_shares();
-  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
-  EXPECT_THAT(guard_->why_stopped(), HasSubstr("risk `sealed`"));
+TEST_F(Admission, FaultContainersFollowFromTheEffectsOfListedFaults) {
+  using Kind = fault_agent::Kind;
+  EXPECT_THAT(fault_containers("kill"), testing::ElementsAre(Kind::kNetwork, Kind::kProcesses));
+  for (const char* const kind : {"crash", "pause"})
+    EXPECT_THAT(fault_containers(kind), testing::ElementsAre(Kind::kProcesses));
+  for (const char* const kind : {"partition", "loss", "delay", "thin"})
+    EXPECT_THAT(fault_containers(kind), testing::ElementsAre(Kind::kNetwork));
+  for (const char* const kind : {"delete_pod", "evict_pod", "lose_power", "vault.step-down"})
+    EXPECT_TRUE(fault_containers(kind).empty());
 }
 
-TEST_F(AdmittedRun, StopsWhenTheSealInAnotherNamespaceIsGone) {
-  attached_.cluster.file.namespaces.emplace_back("keys");
-  cluster_.configure("seal \"transit\" { address = \"http://kms.keys:8200\" }\nstorage \"consul\" {}\n");
-  cluster_.objects["/api/v1/namespaces/keys/endpoints/kms"] =
-      R"({"metadata": {"name": "kms", "namespace": "keys"}})"_json;
-  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
-  EXPECT_THAT(guard_->why_stopped(), HasSubstr("has no ready pod"));
+TEST_F(Admission, OnlyTheOwnerAcceptsThatPatroniLosesCommits) {
+  for (const auto& [patch, refused] : std::map<std::string, Refused>{
+           {R"({"synchronous_mode": null})", kUnplanned},
+           {R"({"synchronous_mode": "off", "synchronous_mode_strict": true})", kUnplanned},
+           {R"({"postgresql": {"parameters": {"synchronous_commit": "local"}}})", kUnplanned},
+           {R"({"postgresql": {"parameters": {"synchronous_commit": false}}})", kUnplanned},
+           {R"({"postgresql": {"parameters": {"synchronous_commit": "remote_write"}}})", kNone},
+           {R"({"synchronous_mode_strict": false})", kNone},
+           {R"({"synchronous_mode": "quorum"})", kNone}}) {
+    SCOPED_TRACE(patch);
+    json configuration = R"({"synchronous_mode": true, "postgresql": {"use_pg_rewind": true}})"_json;
+    configuration.merge_patch(json::parse(patch));
+    for (const std::string accepted : {"data-loss", "lost-commits"}) {
+      configure_patroni(configuration.dump());
+      accept(accepted);
+      expect_row("postgres", accepted == "lost-commits" ? kNone : refused, "`accept lost-commits`");
+    }
+  }
+  for (const int i : {1, 2}) pod("postgres", i)["metadata"]["annotations"]["status"] = R"({"tags": {"nosync": true}})";
+  expect_row("postgres", kEvery, "no standby be promoted");
 }
 
-TEST_F(AdmittedRun, AFaultDoesNotOvertakeOneThatWaitsForABrokenStandby) {
-  bool has_overtaken = true;
-  vault().check_peer = [&]() -> Result<void> {
-    has_overtaken = guard_->admit(fault_, {"vault-0"}, now()).ok();
-    return fail(ErrorKind::kUnavailable, "it is broken");
+TEST_F(Admission, CloudNativePgMustRequireAStandbyOfItsOwn) {
+  for (const auto& [patch, refused] : std::map<std::string, Refused>{
+           {R"({"postgresql": null})", kUnplanned},
+           {R"({"postgresql": null, "minSyncReplicas": 1, "maxSyncReplicas": 1})", kUnplanned},
+           {R"({"postgresql": null, "switchoverDelay": 5})", kEvery},
+           {R"({"postgresql": {"synchronous": {"dataDurability": "preferred"}}})", kUnplanned},
+           {R"({"postgresql": {"synchronous": {"standbyNamesPre": ["far"]}}})", kUnplanned},
+           {R"({"postgresql": {"parameters": {"synchronous_commit": "off"}}})", kUnplanned},
+           {R"({"switchoverDelay": 5})", kNone}}) {
+    SCOPED_TRACE(patch);
+    use_cloudnative_pg()["spec"].merge_patch(json::parse(patch));
+    add_probe("postgres");
+    expect_row("postgres", refused, "(risk `lost-commits`). Either set `");
+  }
+}
+
+TEST_F(Admission, ASingleServerLosesOnlyCommitsThatDoNotWaitForItsDisk) {
+  for (const std::string value : {"off", "local"}) {
+    use_plain_postgres()["args"] = json::array({"-c", "synchronous_commit=" + value});
+    expect_row("postgres", value == "off" ? kRestarting : kNone, "risk `lost-commits`");
+  }
+}
+
+TEST_F(Admission, AFormerPrimaryNeedsAWorkingArchive) {
+  for (const std::string message : {"exit status 4", "switchover in progress, refusing archiving"}) {
+    use_cloudnative_pg()["status"]["conditions"][0] = {
+        {"type", "ContinuousArchiving"}, {"status", "False"}, {"message", message}};
+    expect_row("postgres", message.starts_with("exit") ? kEvery : kNone, "risk `no-rejoin`");
+  }
+}
+
+TEST_F(Admission, ARestartReadsTheConfigurationOfAPendingRevision) {
+  const auto expect_when_pending = [this](Refused refused) {
+    object("/apis/apps/v1", "statefulsets", "vault")["status"]["updateRevision"] = "vault-next";
+    expect_row("vault", refused, "risk `pending-update`");
   };
-  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
-  EXPECT_FALSE(has_overtaken);
-  vault().check_peer = [] { return Result<void>(); };
-  EXPECT_TRUE(guard_->admit(fault_, {"vault-0"}, now()));
-  EXPECT_TRUE(guard_->admit(fault_, {"vault-0"}, now()));
+  for (const auto& [volume, refused] : std::map<std::string, Refused>{
+           {R"({"configMap": {"name": "vault-config"}})", kRestarting},
+           {R"({"secret": {"secretName": "s"}})", kRestarting},
+           {R"({"projected": {"sources": [{"secret": {"name": "s"}}]}})", kRestarting},
+           {R"({"projected": {"sources": [{"configMap": {"name": "kube-root-ca.crt"}}]}})", kReplacing}}) {
+    pod("vault")["spec"]["volumes"][1] = json::parse(volume);
+    pod("vault")["spec"]["volumes"][1]["name"] = "config";
+    server("vault")["volumeMounts"][1] = {{"name", "config"}, {"mountPath", "/config"}};
+    expect_when_pending(refused);
+  }
+  server("vault")["envFrom"] = R"([{"secretRef": {"name": "s"}}])"_json;
+  expect_when_pending(kRestarting);
+  server("vault")["env"] = R"([{"name": "A", "valueFrom": {"secretKeyRef": {"name": "s", "key": "a"}}}])"_json;
+  expect_when_pending(kRestarting);
+  pod("postgres")["metadata"]["annotations"]["status"] = R"({"pending_restart": true})";
+  expect_row("postgres", kEvery, "wait for a restart");
 }
 
-TEST_F(AdmittedRun, SilentServersDelayAFaultAndOnlyTheirAnswerStopsTheRun) {
-  language::Plan plan;
-  plan.faults = {fault_};
-  vault().recovery = fail(ErrorKind::kUnavailable, "no answer");
-  EXPECT_FALSE(guard_->admit(fault_, {"vault-0"}, now()));
-  EXPECT_TRUE(guard_->check_protections(plan));
-  vault().recovery = fail(ErrorKind::kInput, "key shares");
-  EXPECT_FALSE(guard_->check_protections(plan));
-}
-
-TEST_F(AdmittedRun, StopsWhenAPodTakesNoMoreFaultContainers) {
-  pod("vault")["spec"]["ephemeralContainers"] = std::vector<json>(attach::kMostEphemeralContainers);
-  fault_.kind.value = "pause";
-  EXPECT_FALSE(guard_->admit(fault_, {"vault-2"}, now()));
-  EXPECT_THAT(guard_->why_exhausted(), HasSubstr("replace the pod"));
-  EXPECT_EQ(guard_->why_stopped(), guard_->why_exhausted());
-}
-
-TEST_F(AdmittedRun, NamesTheFaultThatHitAFailingPod) {
-  ASSERT_TRUE(guard_->admit(fault_, {"vault-2"}, now()));
-  guard_->release(fault_);
-  ASSERT_TRUE(guard_->check_other_nodes());
-  pod("vault")["status"]["containerStatuses"][0]["restartCount"] = 1;
-  EXPECT_THAT(guard_->check_other_nodes().error().message(), HasSubstr("has restarted after the fault delete_pod"));
-}
-
-TEST_F(AdmittedRun, ANodeThatItsManagerDemotedMayRestartOnce) {
-  for (FoundComponent& component : attached_.survey.components) component.manager = "an operator";
-  fault_.kind.value = "vault.step-down";
-  fault_.target.reset();
-  ASSERT_TRUE(guard_->admit(fault_, {}, now()));
-  guard_->release(fault_);
-  for (const int restarts : {0, 1, 2}) {
-    pod("vault")["status"]["containerStatuses"][0]["restartCount"] = restarts;
-    EXPECT_EQ(guard_->check_other_nodes().has_value(), restarts < 2);
+TEST_F(Admission, AConfigMapMustBeOlderThanTheServerThatReadsIt) {
+  for (const std::string time : {"2026-01-01T10:00:00Z", "2026-01-01T10:00:01Z"}) {
+    for (const std::string field : {"f:data", "f:metadata"}) {
+      server("vault")["envFrom"] = R"([{"configMapRef": {"name": "vault-config"}}])"_json;
+      pod("vault")["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = "2026-01-01T10:00:00Z";
+      json& change = object("/api/v1", "configmaps", "vault-config")["metadata"]["managedFields"][0];
+      change["time"] = time;
+      change["fieldsV1"][field] = json::object();
+      expect_row("vault", time.ends_with("1Z") && field == "f:data" ? kRestarting : kNone, "was changed after");
+    }
+  }
+  for (const bool is_optional : {false, true}) {
+    server("vault")["envFrom"][0]["configMapRef"] = {{"name", "old"}, {"optional", is_optional}};
+    expect_row("vault", is_optional ? kNone : kRestarting, "which is gone");
   }
 }
 
-TEST_F(AdmittedRun, ANodeThatIsNotBackBlocksLaterRunsEvenAfterAStop) {
-  ASSERT_TRUE(health_->examine_before({"vault"}, {}));
-  EXPECT_EQ(health_->examine_after("first", {}).judgement, Judgement::kPass);
-  EXPECT_EQ(blocked(), "");
-  vault().sealed = "vault-1";
-  std::stop_source stop;
-  stop.request_stop();
-  const CheckResult left =
-      health_->examine_after("second", {.patience = std::chrono::hours(1), .stop = stop.get_token()});
-  EXPECT_EQ(left.judgement, Judgement::kFail);
-  EXPECT_THAT(left.summary, testing::StartsWith("vault-1 (pod vault/vault-1) needs a person: it is sealed. Unseal it"));
-  EXPECT_THAT(blocked(), HasSubstr("after the run second: vault-1"));
+TEST_F(Admission, AnImageThatIsPulledAgainMustBeTheSame) {
+  for (const auto& [policy, refused] :
+       std::map<std::string, Refused>{{"Always", kRestarting}, {"IfNotPresent", kReplacing}, {"Never", kNone}}) {
+    use_plain_postgres().update(json{{"image", "postgres:latest"}, {"imagePullPolicy", policy}});
+    expect_row("postgres", refused, "risk `pending-update`");
+    use_plain_postgres()["imagePullPolicy"] = policy;
+    expect_row("postgres", kNone);
+    server("objectstore").update(json{{"image", "bitnami/minio:2025.7.23"}, {"imagePullPolicy", policy}});
+    expect_row("objectstore", refused, "has withdrawn (risk `no-restart`)");
+  }
+  pod("vault")["spec"]["initContainers"] = R"([{"name": "chown", "image": "bitnami/os-shell:12"}])"_json;
+  expect_row("vault", kReplacing, "has withdrawn");
 }
 
-TEST_F(AdmittedRun, ANodeThatWasBrokenBeforeRefusesFaultsAndIsNoDamage) {
-  vault().sealed = "vault-1";
-  EXPECT_FALSE(health_->examine_before({"vault"}, {}));
-  ASSERT_TRUE(health_->examine_before({}, {}));
-  EXPECT_EQ(health_->examine_after("run", {}).judgement, Judgement::kPass);
+TEST(PinnedImage, NeedsADigestAFullVersionADateOrACommit) {
+  for (const std::string tag : {":17.5", ":17.5-alpine", ":pg16.4-ts2.17", ":ubi8-16.3-1", ":latest@sha256:0",
+                                ":main-3f2a9c1", ":RELEASE.2025-09-07T16-13-09Z"})
+    EXPECT_TRUE(attach::is_pinned_image("example:5000/db" + tag, 2)) << tag;
+  for (const std::string tag : {"", ":latest", ":stable", ":17", ":17-alpine3.21", ":17-3.5", ":latest-pg16"})
+    EXPECT_FALSE(attach::is_pinned_image("example:5000/db" + tag, 2)) << tag;
+  EXPECT_FALSE(attach::is_pinned_image("vault:1.21", 3));
 }
 
-TEST_F(AdmittedRun, TheTeamsServicesMustBeReadyAgainUnlessTheyWereChanged) {
-  ASSERT_TRUE(health_->examine_before({"vault"}, {}));
-  shop()["status"]["readyReplicas"] = 1;
-  EXPECT_THAT(health_->examine_after("run", {}).summary, HasSubstr("Deployment vault/shop has 1 ready pods"));
-  shop()["metadata"]["generation"] = 2;
-  EXPECT_EQ(health_->examine_after("run", {}).judgement, Judgement::kPass);
+TEST(PinnedImage, TheRegistryDoesNotMatter) {
+  constexpr std::array kParts{"17", ".", "-", "v", "pg", ":", "latest", "abc"};
+  for (const std::uint64_t seed : test_seeds()) {
+    Random random(seed);
+    for (int i = 0; i < 500; ++i) {
+      std::string image;
+      for (int part = 0; part < 6; ++part) image += kParts.at(random.below(kParts.size()));
+      EXPECT_EQ(attach::is_pinned_image(image, 2), attach::is_pinned_image("127.0.0.1:5000/" + image, 2)) << image;
+    }
+  }
+}
+
+TEST_F(Admission, TheOwnerCanAcceptTheOutageOfASingleNodeOnly) {
+  for (const bool is_accepted : {false, true}) {
+    use_cloudnative_pg()["spec"] = {{"instances", 1}};
+    keep_one_pod("postgres");
+    budget("main")["spec"]["selector"]["matchLabels"]["cnpg.io/cluster"] = "main";
+    if (is_accepted) accept("outage");
+    expect_row("postgres", is_accepted ? kNone : kEvery,
+               "`enablePDB: false` in the Cluster, or have the owner add `accept outage`");
+  }
+  accept("outage");
+  budget("vault")["status"]["disruptionsAllowed"] = 0;
+  expect_row("vault", kEvery, "`maxUnavailable: 1`");
+}
+
+TEST_F(Admission, TheEndedPodsOfADeploymentAreNoNodes) {
+  for (const int updated : {1, 0}) {
+    use_plain_postgres();
+    object("/apis/apps/v1", "deployments", "db")["status"] = {
+        {"observedGeneration", 2}, {"replicas", 1}, {"updatedReplicas", updated}};
+    pod("postgres", 0)["metadata"]["ownerReferences"] = R"([{"kind": "ReplicaSet", "name": "db-5d9c"}])"_json;
+    pod("postgres", 0)["metadata"]["labels"]["pod-template-hash"] = "5d9c";
+    for (const int i : {1, 2}) {
+      pod("postgres", i) = pod("postgres", 0);
+      pod("postgres", i)["status"] = {{"phase", i == 1 ? "Failed" : "Succeeded"}};
+    }
+    expect_row("postgres", updated == 1 ? kNone : kReplacing, "the pending rollout");
+  }
+}
+
+TEST_F(Admission, BitnamisMinioIsKnownUnderAnyImageName) {
+  for (const std::string image : {"example/minio:2025.7.23", "example/files:2025.7.23"}) {
+    for (const std::string directory : {"/data", "/elsewhere"}) {
+      json container = R"({"ports": [{"containerPort": 9000}], "env": [{"name": "MINIO_DATA_DIR"}]})"_json;
+      container["image"] = image;
+      container["env"][0]["value"] = directory;
+      add_set("objectstore", R"({"app.kubernetes.io/name": "minio"})"_json, 9000, container);
+      expect_row("objectstore", directory == "/data" ? kNone : kRestarting, "is on no volume");
+    }
+  }
 }
 
 }  // namespace

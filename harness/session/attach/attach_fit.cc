@@ -6,7 +6,6 @@
 
 #include "fixtures/kubernetes/discovery/finding.h"
 #include "fixtures/registry/registry.h"
-#include "fixtures/substrates/attach/substrate/agents.h"
 #include "harness/cell/target_list.h"
 #include "harness/session/attach/admission.h"
 #include "harness/session/platform/platform_fit.h"
@@ -24,16 +23,23 @@ const Connection* connection_of(const std::string& component) {
 
 // None for what is never done.
 std::optional<attach::Level> level_of(const std::string& kind, const std::string& component) {
-  if (!attach::agents_for(kind).empty()) return attach::Level::kPod;
+  if (!fault_containers(kind).empty()) return attach::Level::kPod;
   const Connection* const connection = connection_of(component);
-  if (replaces_pod(kind) || (connection != nullptr && std::ranges::count(connection->actions, kind) > 0))
+  if (is_attachable_fault(kind) || (connection != nullptr && std::ranges::count(connection->actions, kind) > 0))
     return attach::Level::kApi;
   return std::nullopt;
 }
 
-std::string why_absent(const std::string& component) {
+std::string why_absent(const AttachedPlatform& platform, const std::string& component) {
   if (connection_of(component) == nullptr) return "chamber cannot attach to " + component;
-  return fmt::format("no {} that can be tested was found in the listed namespaces", component);
+  for (const FoundComponent& found : platform.survey.components) {
+    if (found.component == component && !found.why_untested.empty())
+      return fmt::format("your {} cannot be tested: {}", component, found.why_untested);
+  }
+  return fmt::format(
+      "no {0} that can be tested was found in the listed namespaces; add its namespace to the attach file, or name its "
+      "pods there with `{0}: {{pods: LABEL=VALUE}}`",
+      component);
 }
 
 std::string why_level_refused(const AttachedPlatform& platform, attach::Level level, const FoundComponent& found) {
@@ -41,13 +47,17 @@ std::string why_level_refused(const AttachedPlatform& platform, attach::Level le
   if (level > platform.cluster.file.faults)
     return fmt::format("it needs `faults: {}` in the attach file", to_string(level));
   if (const attach::Level consent = platform.survey.consent.at(name_space); level > consent) {
-    return fmt::format("it needs the level {}, and the namespace {} consents to {}", to_string(level), name_space,
-                       to_string(consent));
+    return fmt::format(
+        "it needs the level {}, and the namespace {} consents to {}; its owner can raise that in the annotation "
+        "chamber/consent",
+        to_string(level), name_space, to_string(consent));
   }
   if (level != attach::Level::kPod) return "";
   if (!found.trait(kubernetes::kHostNetworkTrait).empty())
-    return fmt::format("your {} has hostNetwork, so a fault container could harm its whole Kubernetes node",
-                       found.component);
+    return fmt::format(
+        "your {} has hostNetwork, so a fault container could harm its whole Kubernetes node; the faults of `faults: "
+        "api` need none",
+        found.component);
   const auto standard = platform.survey.pod_security.find(name_space);
   if (standard == platform.survey.pod_security.end()) {
     const auto refused = platform.grants.why_no_fault_containers.find(found.component);
@@ -82,10 +92,11 @@ bool is_one_node(const std::string& target, std::size_t nodes) {
 
 // A pod that is replaced gets another address, and a stranger's pod may get the old one.
 std::string why_address_needed(const language::Plan& plan, const FoundComponent& found) {
-  if (found.is_headless()) return "its Service is headless, so the load keeps the pods' addresses";
+  if (found.is_headless())
+    return "its Service is headless, so the load keeps the pods' addresses; use `kill`, or a Service with a cluster IP";
   for (const language::LoadEntry& load : plan.load) {
     if (std::ranges::count(connection_of(found.component)->direct_workloads, *load.workload) > 0)
-      return fmt::format("the workload {} keeps the pods' addresses", *load.workload);
+      return fmt::format("the workload {} keeps the pods' addresses; use `kill`, or another workload", *load.workload);
   }
   return "";
 }
@@ -96,11 +107,11 @@ std::string why_entry_refused(const AttachedPlatform& platform, const language::
   if (std::string why = why_fault_refused(platform, *fault.kind, component); !why.empty()) return why;
   const FoundComponent& found = *platform.find(component);
   if (fault.target && !is_one_node(**fault.target, found.pods.size()))
-    return "faults may hit only one node of a component at a time";
+    return fmt::format("faults may hit only one node of a component at a time; use a target such as {}.one", component);
   if (const std::string far = language::text_of(fault.parameters, "to"); !far.empty()) {
     for (const std::string& side : targets_in(far)) {
       if (component_named_by(side) != component)
-        return fmt::format("its other side, {}, is not a node of your {}", side, component);
+        return fmt::format("its other side, {}, is not a node of your {}; name one, or remove `to`", side, component);
     }
   }
   for (const language::FaultEntry& other : plan.faults) {
@@ -108,8 +119,10 @@ std::string why_entry_refused(const AttachedPlatform& platform, const language::
     const bool may_differ =
         !other.target || !fault.target || **other.target != **fault.target || (*fault.target)->ends_with(".one");
     if (&other != &fault && component_hit_by(other) == component && overlaps && may_differ)
-      return fmt::format("it overlaps with {}, and faults may hit only one node of a component at a time",
-                         other.name());
+      return fmt::format(
+          "it overlaps with {}, and faults may hit only one node of a component at a time; give both the same role or "
+          "node, or separate them",
+          other.name());
   }
   return replaces_pod(*fault.kind) ? why_address_needed(plan, found) : "";
 }
@@ -122,7 +135,8 @@ std::string why_parts_refused(const AttachedPlatform& platform, const language::
   for (const language::LoadEntry& load : plan.load) {
     const Connection* const connection = connection_of(component_named_by(*load.workload));
     if (connection != nullptr && std::ranges::count(connection->workloads, *load.workload) == 0)
-      return fmt::format("the workload {} needs more than an unprivileged account", *load.workload);
+      return fmt::format("the workload {} needs more than an unprivileged account; test it with a platform file",
+                         *load.workload);
   }
   for (const auto& [component, breakage] : broken_parts(plan).value_or(BrokenParts())) {
     if (breakage->by != BrokenBy::kProxy)
@@ -153,9 +167,9 @@ std::string component_hit_by(const language::FaultEntry& fault) {
 
 std::string why_fault_refused(const AttachedPlatform& platform, const std::string& kind, const std::string& component) {
   const std::optional<attach::Level> level = level_of(kind, component);
-  if (!level) return "chamber does not do that to a platform that it attaches to";
+  if (!level) return "chamber does not do that to a platform that it attaches to; test it with a platform file";
   const FoundComponent* const found = platform.find(component);
-  if (found == nullptr) return why_absent(component);
+  if (found == nullptr) return why_absent(platform, component);
   if (std::string why = why_level_refused(platform, *level, *found); !why.empty()) return why;
   if (std::string why = why_right_missing(platform, kind, *found); !why.empty()) return why;
   return why_not_admitted(platform.survey, *found, kind);
@@ -170,14 +184,16 @@ std::string why_not_attached(const AttachedPlatform& platform, language::Plan pl
   // What supports a connected component counts as a part of it, so it was not omitted.
   for (const language::LoadEntry& load : plan.load) {
     const std::string component = component_named_by(*load.workload);
-    if (platform.find(component) == nullptr) return fmt::format("the load {}: {}", *load.name(), why_absent(component));
+    if (platform.find(component) == nullptr)
+      return fmt::format("the load {}: {}", *load.name(), why_absent(platform, component));
   }
   for (const FoundComponent* const found : tested_by(team, plan)) {
     if (!found->missing.empty())
       return fmt::format("your {} is not complete: {}", found->component, fmt::join(found->missing, "; "));
   }
   if (times == PlanTimes::kAsWritten) plan = stretched_for(team, std::move(plan));
-  return why_beyond_limits(platform.cluster.file.limits, plan);
+  const std::string why = why_beyond_limits(platform.cluster.file.limits, plan);
+  return why.empty() ? "" : why + "; ask for less, or raise that limit in the attach file";
 }
 
 Result<void> require_allowed(const AttachedPlatform& platform, const language::Plan& plan, PlanTimes times) {

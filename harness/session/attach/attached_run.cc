@@ -4,7 +4,6 @@
 
 #include <mutex>
 
-#include "fixtures/substrates/attach/substrate/agents.h"
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/session/attach/admission.h"
@@ -68,7 +67,7 @@ Result<void> block_scheduled_runs(const AttachedCluster& cluster, const std::str
 
 std::string harm_of(const language::FaultEntry& fault) {
   if (replaces_pod(*fault.kind)) return "the pod is replaced";
-  const std::size_t containers = attach::agents_for(*fault.kind).size();
+  const std::size_t containers = fault_containers(*fault.kind).size();
   if (containers == 0) return "one call to the server";
   return fmt::format("for {}, from {} ephemeral container{}", human(fault.end() - *fault.at), containers,
                      containers == 1 ? "" : "s");

@@ -35,7 +35,7 @@ Wait admission_wait(std::string what, Deadline deadline, const std::stop_token& 
 bool needs_agents_after(const language::Plan& plan, std::size_t first) {
   for (std::size_t i = first + 1; i < plan.faults.size(); ++i) {
     const language::FaultEntry& fault = plan.faults[i];
-    if (component_hit_by(fault) == component_hit_by(plan.faults[first]) && !attach::agents_for(*fault.kind).empty())
+    if (component_hit_by(fault) == component_hit_by(plan.faults[first]) && !fault_containers(*fault.kind).empty())
       return true;
   }
   return false;
@@ -53,6 +53,8 @@ std::vector<std::string> component_nodes(const Substrate& substrate, const std::
 
 Result<void> BlastRadius::prepare(const language::Plan& plan) {
   const TargetContext context{substrate_.nodes(), [this](std::string_view role) { return platform_.resolve(role); }};
+  for (const language::FaultEntry& fault : plan.faults) planned_.push_back(&fault);
+  std::ranges::stable_sort(planned_, {}, [](const language::FaultEntry* fault) { return *fault->at; });
   std::set<std::string> components;
   std::set<std::pair<std::string, std::string>> asked;
   for (std::size_t i = 0; i < plan.faults.size(); ++i) {
@@ -61,6 +63,7 @@ Result<void> BlastRadius::prepare(const language::Plan& plan) {
     if (asked.emplace(component, *fault.kind).second) {
       const Wait answer = admission_wait("an answer of " + component, Deadline::in(kReadyBeforeLoad), stop_);
       CHAMBER_CHECK(eventually(answer, [&] { return ask_servers(fault); }));
+      CHAMBER_CHECK(eventually(answer, [&] { return ask_about_commits(fault); }));
     }
     // A later fault may hit a role that has moved by then, and its container would be unused for good.
     if (!components.insert(component).second) continue;
@@ -69,11 +72,11 @@ Result<void> BlastRadius::prepare(const language::Plan& plan) {
         CHAMBER_TRY(only_target(fault, fault.target ? CHAMBER_TRY(resolve_target(**fault.target, context, random))
                                                     : std::vector<std::string>()));
     const Wait wait = admission_wait("room for a fault on " + node, Deadline::in(kReadyBeforeLoad), stop_);
-    CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node, true); }));
+    CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node); }));
     std::set<fault_agent::Kind> kinds;
     for (const language::FaultEntry& other : plan.faults) {
       if (!fault.target || !other.target || **other.target != **fault.target) continue;
-      std::ranges::copy(attach::agents_for(*other.kind), std::inserter(kinds, kinds.end()));
+      std::ranges::copy(fault_containers(*other.kind), std::inserter(kinds, kinds.end()));
     }
     CHAMBER_CHECK(substrate_.agents().start(node, {kinds.begin(), kinds.end()}, stop_));
     if (needs_agents_after(plan, i))
@@ -131,24 +134,52 @@ Result<void> BlastRadius::check_evidence(const language::FaultEntry& fault,
 
 Result<void> BlastRadius::ask_servers(const language::FaultEntry& fault) {
   const std::string component = component_hit_by(fault);
-  const Hazard& hazard = find_definition(definitions(), component)->connection->recovery->asked;
-  if (!is_barred_by(hazard, *fault.kind, *attached_.find(component), attached_.survey.accepted)) return {};
+  const FoundComponent& found = *attached_.find(component);
+  Hazard hazard = find_definition(definitions(), component)->connection->recovery->asked;
+  if (!is_barred_by(hazard, *fault.kind, found, attached_.survey.accepted)) return {};
   const Result<void> answer = connected_in(platform_, component).check_recovery(Deadline::in(kPeerCheck));
   if (answer) return {};
-  return fail(answer.error().kind(), "{}: recovery is not shown: {} (risk `{}`)", fault.name(),
-              answer.error().message(), hazard.risk);
+  hazard.fact = answer.error().message();
+  return fail(answer.error().kind(), "{}: {}", fault.name(), explain_hazards({hazard}, found));
 }
 
-Result<void> BlastRadius::check_admission(const language::FaultEntry& fault, const std::string& node, bool is_first) {
+// A server's own settings can override what the objects of the cluster show.
+Result<void> BlastRadius::ask_about_commits(const language::FaultEntry& fault) {
+  const FoundComponent& found = *attached_.find(component_hit_by(fault));
+  const Hazard hazard{
+      .risk = risk::kLostCommits,
+      .fact = "the server says that commits wait for no standby, so a failover can lose those of any client",
+      .fix = "make commits synchronous",
+      .spares_switchover = true};
+  // Without a cluster manager nothing fails over.
+  if (found.manager.empty() || !is_barred_by(hazard, *fault.kind, found, attached_.survey.accepted)) return {};
+  if (!CHAMBER_TRY(platform_.component_of(found.component)->commits_asynchronously(Deadline::in(kPeerCheck))))
+    return {};
+  return fail(ErrorKind::kInput, "{}: {}", fault.name(), explain_hazards({hazard}, found));
+}
+
+std::vector<const language::FaultEntry*> BlastRadius::with_overlapping(const language::FaultEntry& first) const {
+  std::vector<const language::FaultEntry*> faults{&first};
+  Duration end = first.end();
+  for (const language::FaultEntry* const other : planned_) {
+    if (other == &first || component_hit_by(*other) != component_hit_by(first)) continue;
+    if (*other->at < *first.at || *other->at >= end) continue;
+    faults.push_back(other);
+    end = std::max(end, other->end());
+  }
+  return faults;
+}
+
+Result<void> BlastRadius::check_admission(const language::FaultEntry& fault, const std::string& node) {
   const std::string component = component_hit_by(fault);
   const attach::RecoveryEvidence evidence = CHAMBER_TRY(fresh_evidence());
-  CHAMBER_CHECK(check_evidence(fault, evidence));
-  // The first fault may have started an election, during which no peer is healthy.
-  if (!is_first) return {};
-  if (const std::string why = why_no_node_to_spare(*evidence.of(*attached_.find(component))); !why.empty())
-    return fail(ErrorKind::kUnavailable, "{}", why);
+  const std::vector<const language::FaultEntry*> faults = with_overlapping(fault);
+  for (const language::FaultEntry* const one : faults) CHAMBER_CHECK(check_evidence(*one, evidence));
+  const std::string why = why_no_node_to_spare(*evidence.of(*attached_.find(component)), attached_.survey.accepted);
+  if (!why.empty()) return fail(ErrorKind::kUnavailable, "{}", why);
   CHAMBER_CHECK(check_peers(component, node));
-  return ask_servers(fault);
+  for (const language::FaultEntry* const one : faults) CHAMBER_CHECK(ask_servers(*one));
+  return ask_about_commits(fault);
 }
 
 Result<void> BlastRadius::check_protections(const language::Plan& plan) {
@@ -165,11 +196,9 @@ Result<void> BlastRadius::check_protections(const language::Plan& plan) {
   for (const language::FaultEntry& fault : plan.faults) {
     const language::FaultEntry*& known = worst[component_hit_by(fault)];
     if (known == nullptr || direct_consequence(*fault.kind) > direct_consequence(*known->kind)) known = &fault;
+    if (evidence) CHAMBER_CHECK(definite(check_evidence(fault, *evidence)));
   }
-  for (const auto& [component, fault] : worst) {
-    CHAMBER_CHECK(definite(ask_servers(*fault)));
-    if (evidence) CHAMBER_CHECK(definite(check_evidence(*fault, *evidence)));
-  }
+  for (const auto& [component, fault] : worst) CHAMBER_CHECK(definite(ask_servers(*fault)));
   return {};
 }
 
@@ -202,14 +231,18 @@ Result<void> BlastRadius::admit(const language::FaultEntry& fault, const std::ve
 Result<void> BlastRadius::arm(const language::FaultEntry& fault, const std::string& node, const Wait& wait,
                               bool is_first) {
   const std::string uid = CHAMBER_TRY(substrate_.pods()->uid(node));
-  const Result<void> started = substrate_.agents().start(node, attach::agents_for(*fault.kind), stop_);
+  std::set<fault_agent::Kind> kinds;
+  for (const language::FaultEntry* const one : is_first ? with_overlapping(fault) : std::vector{&fault})
+    std::ranges::copy(fault_containers(*one->kind), std::inserter(kinds, kinds.end()));
+  const Result<void> started = substrate_.agents().start(node, {kinds.begin(), kinds.end()}, stop_);
   if (!started && (started.error().kind() == ErrorKind::kInput || started.error().kind() == ErrorKind::kHarness)) {
     const std::lock_guard lock(mutex_);
     why_exhausted_ = started.error().message();
     return fail(ErrorKind::kInput, "{}", why_exhausted_);
   }
   CHAMBER_CHECK(started);
-  CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node, is_first); }));
+  // The first fault may have started an election, during which no peer is healthy. check_protections() goes on.
+  if (is_first) CHAMBER_CHECK(eventually(wait, [&] { return check_admission(fault, node); }));
   if (stop_.stop_requested()) return fail(ErrorKind::kInterrupted, "the run was stopped");
   if (replaces_pod(*fault.kind))
     substrate_.agents().end(node, {fault_agent::Kind::kNetwork, fault_agent::Kind::kProcesses});

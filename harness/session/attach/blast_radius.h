@@ -26,11 +26,12 @@ class BlastRadius final : public SafetyGuard {
         stop_(std::move(stop)) {}
 
   // Before the load. It refuses what can be refused now, and starts the fault containers in the pods that the faults
-  // would hit now, so that most faults are on time.
+  // would hit now, so that most faults are on time. The plan must outlive this.
   Result<void> prepare(const language::Plan& plan);
 
   // It waits until no other node of the component has a fault, all others are healthy, and the PodDisruptionBudget has
-  // room. It stops the run when recovery is no longer shown, or when the pod takes no more fault containers.
+  // room. It stops the run when recovery is no longer shown, or when the pod takes no more fault containers. The first
+  // fault on a node does this work for those that overlap with it, so that they are on time.
   Result<void> admit(const language::FaultEntry& fault, const std::vector<std::string>& nodes, Instant latest) override;
   void release(const language::FaultEntry& fault) override;
   [[nodiscard]] std::string why_stopped() const override { return conditions_.why_stopped(); }
@@ -62,10 +63,13 @@ class BlastRadius final : public SafetyGuard {
   Result<bool> reserve(const std::string& component, const std::string& node);
   // Of all listed namespaces, because a seal, an operator or a dependent server may be in any of them.
   Result<attach::RecoveryEvidence> fresh_evidence() const;
-  // Both give kInput for a missing protection, and another error when there is no answer now.
+  // These give kInput for a missing protection, and another error when there is no answer now.
   Result<void> check_evidence(const language::FaultEntry& fault, const attach::RecoveryEvidence& evidence) const;
   Result<void> ask_servers(const language::FaultEntry& fault);
-  Result<void> check_admission(const language::FaultEntry& fault, const std::string& node, bool is_first);
+  Result<void> ask_about_commits(const language::FaultEntry& fault);
+  // This fault, and those that start on its component before all of them have ended.
+  [[nodiscard]] std::vector<const language::FaultEntry*> with_overlapping(const language::FaultEntry& first) const;
+  Result<void> check_admission(const language::FaultEntry& fault, const std::string& node);
   Result<void> check_peers(const std::string& component, const std::string& node);
   Result<void> arm(const language::FaultEntry& fault, const std::string& node, const Wait& wait, bool is_first);
   Result<void> check_node(const std::string& node);
@@ -76,6 +80,7 @@ class BlastRadius final : public SafetyGuard {
   attach::AttachedSubstrate& substrate_;
   StopConditions& conditions_;
   const std::stop_token stop_;
+  std::vector<const language::FaultEntry*> planned_;  // by their start
   std::mutex mutex_;
   std::map<std::string, Affected> affected_;       // by component
   std::map<std::string, Seen> seen_;               // by node
