@@ -79,10 +79,11 @@ class Staging:
         """Waits for this text in the answer to a dry run of a foreign container. A policy takes a moment to apply."""
 
         def attempt() -> None:
-            pod = self.cluster.get("pod", "vault-0", "--namespace=vault")
+            namespace = next(iter(self.namespaces.values()))
+            pod = self.cluster.get("pods", f"--namespace={namespace}")["items"][0]
             container = {"name": "admitted", "image": self.settings["image"], "command": ["true"]}
             pod["spec"].setdefault("ephemeralContainers", []).append(container)
-            path = "/api/v1/namespaces/vault/pods/vault-0/ephemeralcontainers?dryRun=All"
+            path = f"/api/v1/namespaces/{namespace}/pods/{pod['metadata']['name']}/ephemeralcontainers?dryRun=All"
             try:
                 said = self.cluster.kubectl(f"--as={ACCOUNT}", "replace", f"--raw={path}", "--filename=-", stdin=json.dumps(pod))
             except StagingError as error:

@@ -11,7 +11,7 @@ from .attach_kill_itest import send
 from .commands import eventually, require
 from .owner import HOME
 from .platform.component import Component
-from .platform.unprotected import MinioWithoutVolume, ShamirVault, VaultWithAuditVolumeOnly
+from .platform.unprotected import MinioWithoutVolume, SecondVault, ShamirVault, VaultWithAuditVolumeOnly
 from .pods import Pod, Processes
 
 THREE_LOADS = """\
@@ -74,6 +74,13 @@ class MissingProtections(AttachCase):
         vault = VaultWithAuditVolumeOnly(self.cluster)
         self.attach_to(vault, "vault")
         self.not_run(vault, self.write_scenario("do: delete_pod, target: vault.leader", 8), "/vault/data .*risk `data-loss`")
+
+    def test_a_config_map_that_is_newer_than_its_pods(self) -> None:
+        vault = SecondVault(self.cluster)
+        self.attach_to(vault, "vault")
+        self.cluster.kubectl("patch", "configmap", "vault-config", "--namespace", vault.namespace, "--patch",
+                             '{"data": {"new.hcl": "ui = true"}}')
+        self.not_run(vault, "vault-leader-killed", "vault-config was changed after .*risk `pending-update`")
 
     def test_shamir_keys_with_a_liveness_probe(self) -> None:
         vault = ShamirVault(self.cluster)

@@ -26,7 +26,7 @@ class Scenarios(AttachCase):
                 self.owner.await_healthy()
                 self.expect(self.start_run(name), 0)
 
-    def test_asynchronous_replication_fails(self) -> None:
+    def test_asynchronous_replication_needs_consent_and_fails(self) -> None:
         def set_synchronous(mode: bool) -> None:
             self.owner.postgres.patroni(self.owner.postgres.pods()[0], "PATCH", "/config", {"synchronous_mode": mode})
 
@@ -37,6 +37,9 @@ class Scenarios(AttachCase):
         self.addCleanup(set_synchronous, True)
         set_synchronous(False)
         eventually("Patroni to apply it", require_no_synchronous_standby)
+        self.refused(3, "not run: .*`accept lost-commits`", "postgres-primary-host-lost")
+        self.addCleanup(self.staging.consent, "database")
+        self.staging.consent("database", accept="lost-commits")
         self.expect(self.start_run("postgres-primary-host-lost"), 1, r"(?i)fail.*no_lost_acks")
 
     def test_only_a_partition_without_to_cuts_off_the_api_server(self) -> None:

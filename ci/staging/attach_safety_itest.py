@@ -9,7 +9,7 @@ import unittest
 from collections.abc import Callable
 
 from .attach_case import ACCOUNT, FAULTS_END_WITHIN_S, AttachCase
-from .commands import StagingError
+from .commands import StagingError, run
 from .owner import HOME
 from .pods import list_pods
 
@@ -69,9 +69,26 @@ class Refusals(AttachCase):
         self.doctor_refuses("PodDisruptionBudget allows no disruption")
         self.refused(3, "not run: .*PodDisruptionBudget allows no disruption")
 
+    def test_asynchronous_replication(self) -> None:
+        postgres = self.owner.postgres
+        self.addCleanup(postgres.patroni, postgres.pods()[0], "PATCH", "/config", {"synchronous_mode": True})
+        postgres.patroni(postgres.pods()[0], "PATCH", "/config", {"synchronous_mode": False})
+        self.refused(3, "not run: .*`accept lost-commits`", "postgres-primary-host-lost")
+
     def test_a_stop_condition_that_is_met_already(self) -> None:
         self.write_attach_file(stop_when=[{"http": self.owner.bystander.health_url + "-nothing"}])
         self.refused(3, "not run: .*status 404")
+
+
+class Timing(AttachCase):
+    def test_overlapping_faults_on_one_node_keep_their_spacing(self) -> None:
+        node = next(pod.name for pod in list_pods(self.cluster, "vault") if pod.labels.get("vault-active") != "true")
+        faults = f"[{{at: 2s, do: partition, target: {node}, for: 8s}}, {{at: 3300ms, do: kill, target: {node}, for: 10s}}]"
+        self.expect(self.start_run(self.write_scenario(seconds=25), "--set", f"faults={faults}", "--out", "run"), 0)
+        records = map(json.loads, run(self.staging.chamber, "export", self.directory / "run").splitlines())
+        first, second = sorted(record["time_ns"] / 1e9 for record in records if record.get("event") == "fault_start")
+        print(f"the faults started {second - first:.3f} s apart", flush=True)
+        self.assertAlmostEqual(second - first, 1.3, delta=0.3)
 
 
 class Stops(AttachCase):

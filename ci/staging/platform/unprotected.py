@@ -39,6 +39,13 @@ class MinioWithoutVolume(Minio):
         self.mc("ls", "minio")
 
 
+class SecondVault(Vault):
+    """A copy whose configuration a test may change."""
+
+    namespace = NAMESPACE
+    edits: ClassVar[dict[str, str]] = SECOND_VAULT
+
+
 class VaultWithAuditVolumeOnly(Vault):
     """Its only claim is for audit logs, and Raft's data is in an emptyDir."""
 
