@@ -1,5 +1,6 @@
 #include "harness/load/probes.h"
 
+#include <algorithm>
 #include <future>
 #include <list>
 #include <system_error>
@@ -8,6 +9,11 @@
 #include "harness/history/probe_reads.h"
 
 namespace chamber::load {
+
+Duration probe_interval(double requests_per_second) {
+  return std::chrono::round<Duration>(
+      std::chrono::duration<double>(1 / std::clamp(requests_per_second / 10, 0.1, 2.0)));
+}
 
 void Probes::start() {
   if (options_.every == Duration::zero() || recorder_ == nullptr) return;
@@ -21,7 +27,9 @@ void Probes::run(const std::stop_token& stop) {
   Instant last_start;
   for (unsigned tick = 0; sleep_until(now() + options_.every / kTicks, stop); ++tick) {
     under_way.remove_if([](const auto& one) { return one.wait_for(Duration::zero()) == std::future_status::ready; });
-    const bool is_due = tick % kTicks == 0 || (has_failed_ && under_way.empty());
+    // It takes several probes to show an outage, so the next one comes early after a refusal or during a long wait.
+    const bool is_suspect = under_way.empty() ? has_failed_.load() : now() - last_start >= std::chrono::seconds(1);
+    const bool is_due = tick % kTicks == 0 || is_suspect;
     if (!is_due || under_way.size() >= options_.most_open) continue;
     // Probes that hang are spread over their timeout, so that the limit leaves no long time without one.
     if (!under_way.empty() && now() - last_start < options_.timeout / static_cast<int>(options_.most_open)) continue;

@@ -20,6 +20,9 @@ struct ProbeOptions {
   std::size_t most_open = 12;  // connections, and so slots of the server, while probes hang
 };
 
+// One probe for ten requests of the load, but at most two a second and at least one in 10 s.
+[[nodiscard]] Duration probe_interval(double requests_per_second);
+
 class Probes {
  public:
   // The workload, the recorder (may be null) and the numbers must outlive it.

@@ -131,5 +131,11 @@ TEST_F(NewConnections, AnExpiredCertificateIsSeenAlthoughTheLoadCouldResumeItsSe
   }));
 }
 
+TEST(ProbeInterval, KeepsProbesToATenthOfTheLoad) {
+  for (const double rate : {1.0, 4.0, 10.0, 20.0}) EXPECT_NEAR(seconds(probe_interval(rate)) * rate, 10, 1e-6);
+  EXPECT_EQ(probe_interval(500), std::chrono::milliseconds(500));
+  EXPECT_EQ(probe_interval(0.2), std::chrono::seconds(10));
+}
+
 }  // namespace
 }  // namespace chamber::load

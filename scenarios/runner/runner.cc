@@ -98,9 +98,7 @@ load::LoadOptions options_of(const language::LoadEntry& entry, const language::P
   options.tail_most = kLongestTail;
   options.seed = Random(*plan.seed).fork(*entry.name()).next();
   options.operation_timeout = *entry.timeout;
-  // Twice a second, but not more often than the load itself.
-  options.probes.every = std::chrono::duration_cast<Duration>(
-      std::chrono::duration<double>(1 / std::clamp(entry.rate->per_second(), 0.1, 2.0)));
+  options.probes.every = load::probe_interval(entry.rate->per_second());
   // A login takes several round trips more than a request.
   options.probes.timeout =
       *entry.timeout + std::clamp<Duration>(*entry.timeout, std::chrono::seconds(1), std::chrono::seconds(2));
