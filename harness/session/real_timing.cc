@@ -4,7 +4,6 @@
 #include "fixtures/servers/locate.h"
 #include "harness/session/platform/platform_fit.h"
 #include "scenarios/language/invariant.h"
-#include "scenarios/language/times/own_limits.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/chaos_plan.h"
 #include "scenarios/words/words.h"
@@ -13,10 +12,10 @@ namespace chamber {
 
 language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan) {
   const auto tested = tested_by(platform, plan);
-  if (tested.empty()) return plan;
-  const FoundComponent& slowest = *std::ranges::max(tested, {}, &FoundComponent::slower);
-  const auto stretch = platform.is_built_in ? language::stretched_keeping_own_limits : language::stretched;
-  plan = stretch(std::move(plan), slowest.slower, slowest.why_slower);
+  std::vector<language::SlowerComponent> slower;
+  for (const FoundComponent* const found : tested)
+    slower.push_back({found->component, found->slower, found->why_slower});
+  plan = language::stretched(std::move(plan), std::move(slower), language::standard_vocabulary());
   for (const FoundComponent* const found : tested) {
     const auto& adoption = find_definition(definitions(), found->component)->adoption;
     if (!adoption || adoption->long_outage == nullptr) continue;

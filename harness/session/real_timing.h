@@ -12,7 +12,7 @@ namespace chamber {
 
 struct TeamPlatform;  // harness/session/platform/team_platform.h
 
-// Stretched for the slowest of the platform's components that it tests.
+// Stretched for those of the platform's components that it tests.
 [[nodiscard]] language::Plan stretched_for(const TeamPlatform& platform, language::Plan plan);
 
 // The same for a plan of random faults, whose duration stays. It has fewer faults instead.

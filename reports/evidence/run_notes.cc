@@ -45,7 +45,12 @@ std::vector<std::string> run_notes(const Report& report) {
   });
   std::vector<std::string> notes = old_version_notes(built_in);
   if (!report.plan.stretch_note.empty()) notes.push_back(report.plan.stretch_note);
+  if (std::string scaled = scaled_limits_sentence(report); !scaled.empty()) notes.push_back(std::move(scaled));
   return notes;
+}
+
+std::string scaled_limits_sentence(const Report& report) {
+  return report.plan.scaled_limits_note;
 }
 
 }  // namespace chamber

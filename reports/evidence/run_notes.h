@@ -11,4 +11,7 @@ namespace chamber {
 // Whole sentences, for every format of a report. A component lists its old versions in old_versions.yaml.
 [[nodiscard]] std::vector<std::string> run_notes(const Report& report);
 
+// Names the limits that grew with the servers' timeouts. Empty if none did. It is also one of run_notes().
+[[nodiscard]] std::string scaled_limits_sentence(const Report& report);
+
 }  // namespace chamber

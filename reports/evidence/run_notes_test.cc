@@ -16,10 +16,12 @@ Report report_with_patroni(const std::string& version) {
 TEST(RunNotes, AreInEveryFormat) {
   Report report = report_with_patroni("3.1.2");
   report.plan.stretch_note = "Twice as long";
+  report.plan.scaled_limits_note = "Limits were scaled";
   for (const std::string& text : {verdict_table(report, {}), render_html(report), render_markdown(report),
                                   render_junit(report), render_json(report)}) {
     EXPECT_THAT(text, testing::HasSubstr("is an old version"));
     EXPECT_THAT(text, testing::HasSubstr("Twice as long"));
+    EXPECT_THAT(text, testing::HasSubstr("Limits were scaled"));
   }
 }
 

@@ -11,6 +11,9 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
   PlanValues values;
   for (const language::Setting& setting : language::settings_of(plan)) values.by_path[setting.path] = setting.value;
   values.stretch_note = language::stretch_note(plan);
+  values.scaled_limits_note = language::scaled_limits_note(plan);
+  for (const auto& [component, cycle] : plan.cycles)
+    values.cycles.push_back({seconds(cycle.period), seconds(cycle.longest), cycle.about});
   return values;
 }
 

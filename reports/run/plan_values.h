@@ -4,12 +4,22 @@
 #include <filesystem>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace chamber {
 
 struct PlanValues {
   std::map<std::string, std::string> by_path;  // "load[0].rate": "100/s"
   std::string stretch_note = {};
+  std::string scaled_limits_note = {};
+
+  // As language::DetectionCycle, in seconds.
+  struct Cycle {
+    double period_s = 0;
+    double longest_s = 0;
+    std::string about;
+  };
+  std::vector<Cycle> cycles = {};
 
   // Empty when the plan has no such value.
   [[nodiscard]] std::string at(const std::string& path) const;

@@ -9,6 +9,7 @@
 
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "scenarios/language/times/shift.h"
 #include "scenarios/language/times/stretch.h"
 
 namespace chamber::language {
@@ -127,10 +128,24 @@ struct Saved {
   std::map<std::string, std::string> sources;
 };
 
+Shape<DetectionCycle> cycle_shape() {
+  return Object<DetectionCycle>("a detection cycle")
+      .required("period", &DetectionCycle::period, any_duration(), "")
+      .required("longest", &DetectionCycle::longest, any_duration(), "")
+      .required("about", &DetectionCycle::about, any_text(), "");
+}
+
 Shape<Plan> plan_shape() {
-  const Shape<Stretch> stretch = Object<Stretch>("a stretch")
-                                     .required("factor", &Stretch::factor, document::amount(), "")
-                                     .required("why", &Stretch::why, any_text(), "");
+  const Shape<ScaledLimit> limit = Object<ScaledLimit>("a scaled limit")
+                                       .required("check", &ScaledLimit::check, any_text(), "")
+                                       .required("parameter", &ScaledLimit::parameter, any_text(), "")
+                                       .required("written", &ScaledLimit::written, any_duration(), "")
+                                       .required("used", &ScaledLimit::used, any_duration(), "");
+  const Shape<Stretch> stretch =
+      Object<Stretch>("a stretch")
+          .required("factor", &Stretch::factor, document::amount(), "")
+          .required("why", &Stretch::why, any_text(), "")
+          .optional("limits", &Stretch::limits, document::list_of(limit, "a list of limits"), "");
   return Object<Plan>("a plan")
       .required("name", &Plan::name, any_text(), "")
       .required("about", &Plan::about, any_text(), "")
@@ -147,6 +162,9 @@ Shape<Plan> plan_shape() {
       .required("seed", &Plan::seed, document::seed_number(), "")
       .required("timeouts", &Plan::timeouts, saved_timeouts_shape(), "")
       .optional("fails_when", &Plan::fails_when, saved_fails_when_shape(), "")
+      .optional("shift", &Plan::shift, document::percentage(), "")
+      .optional("shifted_by", &Plan::shifted_by, any_duration(), "")
+      .optional("cycles", &Plan::cycles, document::map_of(any_text(), cycle_shape(), "a map of cycles"), "")
       .optional("is_broken", &Plan::is_broken, document::flag(), "")
       .optional("skip_invariants", &Plan::skip_invariants, skipped_invariants_shape(), "")
       .optional("known_defects", &Plan::known_defects, known_defects_shape(), "")
@@ -222,6 +240,7 @@ void visit_settings(P& plan, const Visit& visit) {
   }
   visit("within_tolerance", plan.within_tolerance);
   visit("duration", plan.duration);
+  if (plan.shift) visit("shift", *plan.shift);
   visit("settle", plan.settle);
   for (std::size_t i = 0; i < plan.checks.size(); ++i) {
     auto& check = plan.checks[i];
@@ -322,11 +341,13 @@ Result<Plan> make_plan(const PlanRequest& request, const Reader& reader) {
             .fails_when = std::move(scenario.fails_when),
             .is_broken = request.variant == Variant::kBroken,
             .skip_invariants = std::move(scenario.skip_invariants),
-            .known_defects = std::move(scenario.known_defects)};
-  if (!request.stretches || !has_slower_stack(plan, reader.vocabulary())) return plan;
+            .known_defects = std::move(scenario.known_defects),
+            .shift = scenario.shift};
+  plan.cycles = disturbed_cycles(plan, reader.vocabulary());
+  if (!request.stretches || !has_slower_stack(plan, reader.vocabulary())) return shifted(std::move(plan));
   // A file may have a valid stack only with its overrides.
   const auto written = read_stack(CHAMBER_TRY(requested_text(request)), file, {}, reader.vocabulary(), request.variant);
-  return fitted_to_stack(plan, written ? *written : plan.stack, reader.vocabulary());
+  return shifted(fitted_to_stack(plan, written ? *written : plan.stack, reader.vocabulary()));
 }
 
 std::vector<Setting> settings_of(const Plan& plan) {

@@ -12,10 +12,19 @@
 
 namespace chamber::language {
 
+// A limit of a built-in scenario that grew with the servers' timeouts.
+struct ScaledLimit {
+  std::string check;      // "outage postgres.append"
+  std::string parameter;  // "at_most"
+  Duration written{};
+  Duration used{};
+};
+
 // What slower servers did to the scenario's times: see times/stretch.h.
 struct Stretch {
   double factor = 1;  // 1: the servers are slower, and the times stay
   std::string why = {};
+  std::vector<ScaledLimit> limits = {};
 };
 
 struct Plan {
@@ -38,6 +47,9 @@ struct Plan {
   std::vector<SkippedInvariant> skip_invariants = {};
   std::vector<KnownDefect> known_defects = {};
   std::optional<Stretch> stretch = {};
+  std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
+  std::optional<Duration> shifted_by = {};                  // already part of the faults' times and the duration
+  std::map<std::string, DetectionCycle> cycles = {};        // of the components that the faults disturb
 };
 
 struct PlanRequest {

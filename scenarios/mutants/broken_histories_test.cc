@@ -3,6 +3,7 @@
 
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/mutants/test_runs.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::mutants {
 namespace {
@@ -136,7 +137,8 @@ TEST_F(BrokenHistory, AnAgentCatchesUpTooLateAfterTheFault) {
 TEST_F(BrokenHistory, ASlowerPlatformGetsLongerLimitsWithItsLongerFaults) {
   const auto plan = shipped_plan("failover/vault-quorum-lost-and-back");
   ASSERT_TRUE(plan);
-  ASSERT_NO_FATAL_FAILURE(simulate_plan(stretched(*plan, 26.0 / 6, "performance_multiplier 5")));
+  ASSERT_NO_FATAL_FAILURE(simulate_plan(
+      stretched(*plan, {{"vault", 26.0 / 6, "performance_multiplier 5"}}, language::standard_vocabulary())));
   time_out(17.4, 17.4 + 35.5);
   EXPECT_EQ(result_of("outage vault.register").judgement, Judgement::kPass);
   time_out(17.4, 17.4 + 75);

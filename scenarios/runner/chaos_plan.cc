@@ -118,6 +118,9 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
                           name, request.base),
       .overrides = {},
       .scenarios = request.scenarios};
+  // A base may have a valid stack only with its overrides.
+  const auto written = language::stack_of(asked, vocabulary);
+  asked.stretches = false;  // until the faults no longer look as if --set gave their times
   asked.overrides = request.overrides;
   asked.overrides.push_back(fmt::format("duration={}", document::to_text(request.length)));
   asked.overrides.push_back(fmt::format("seed={}", request.seed));
@@ -135,7 +138,9 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   asked.overrides.push_back("faults=" + to_yaml(schedule.faults));
   language::Plan plan = CHAMBER_TRY(language::make_plan(asked, vocabulary));
   say_where_from(plan.faults, request.seed);
-  return ChaosPlan{std::move(plan), schedule};
+  if (language::has_slower_stack(plan, vocabulary))
+    plan = CHAMBER_TRY(cut_to(language::fitted_to_stack(plan, written ? *written : stack, vocabulary), request.length));
+  return ChaosPlan{plan, with_times_of(plan, schedule)};
 }
 
 Result<language::Plan> cut_to(language::Plan plan, Duration length) {
@@ -157,7 +162,7 @@ Result<language::Plan> cut_to(language::Plan plan, Duration length) {
   return plan;
 }
 
-ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn) {
+ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn, double stretched_already) {
   if (std::ranges::equal(drawn.faults, plan.faults, {}, &DrawnFault::end, &language::FaultEntry::end)) return drawn;
   drawn.faults.resize(plan.faults.size());
   Duration last_end{};
@@ -166,7 +171,10 @@ ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn) {
     drawn.faults[i].length = plan.faults[i].end() - *plan.faults[i].at;
     last_end = std::max(last_end, plan.faults[i].end());
   }
-  for (QuietPeriod& quiet : drawn.quiet) quiet = {stretched_as(plan, quiet.from), stretched_as(plan, quiet.to)};
+  const auto real = [&](Duration time) {
+    return stretched_as(plan, std::chrono::round<Duration>(time / stretched_already));
+  };
+  for (QuietPeriod& quiet : drawn.quiet) quiet = {real(quiet.from), real(quiet.to)};
   std::erase_if(drawn.quiet, [&](const QuietPeriod& quiet) { return quiet.to > last_end; });
   drawn.quiet.push_back({last_end, *plan.duration});
   return drawn;

@@ -32,7 +32,8 @@ struct ChaosPlan {
 };
 
 // Draws within what the plan's stack tolerates; every fault's source is the seed. The plan holds the run to the
-// tolerance too, should a node take longer to come back than was allowed for.
+// tolerance too, should a node take longer to come back than was allowed for. With longer failover timeouts it is
+// stretched and cut.
 [[nodiscard]] Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request,
                                                 const language::Vocabulary& vocabulary);
 
@@ -41,7 +42,8 @@ struct ChaosPlan {
 [[nodiscard]] Result<language::Plan> cut_to(language::Plan plan, Duration length);
 
 // The drawn schedule with the times of its plan, after that was stretched and cut.
-[[nodiscard]] ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn);
+[[nodiscard]] ChaosSchedule with_times_of(const language::Plan& plan, ChaosSchedule drawn,
+                                          double stretched_already = 1);
 
 // The plan with only some of its faults, moved together: for shrinking. `kept` in order.
 [[nodiscard]] language::Plan with_faults(const language::Plan& plan, const std::vector<std::size_t>& kept);

@@ -143,7 +143,8 @@ TEST(ChaosPlanOnKind, DrawsFaultsOfPodsToo) {
 TEST(ChaosPlan, AStretchedOneIsCutToItsLengthAndKeepsTheFaultsOfItsSeed) {
   const ChaosPlan made = make(request()).value();
   EXPECT_EQ(describe(with_times_of(made.plan, made.schedule)), describe(made.schedule));
-  const language::Plan slow = language::stretched(made.plan, 4, "slow elections");
+  const language::Plan slow =
+      language::stretched(made.plan, {{"vault", 4, "slow elections"}}, language::standard_vocabulary());
   const language::Plan plan = cut_to(slow, minutes(10)).value();
   EXPECT_EQ(*plan.duration, minutes(10));
   const ChaosSchedule shown = with_times_of(plan, made.schedule);
@@ -158,6 +159,19 @@ TEST(ChaosPlan, AStretchedOneIsCutToItsLengthAndKeepsTheFaultsOfItsSeed) {
   EXPECT_EQ(*with_faults(plan, {}).duration, minutes(2));
   EXPECT_THAT(cut_to(slow, minutes(2)).error().message(), testing::ContainsRegex("at least (140s|2m20s)"));
   EXPECT_LE(cut_to(slow, std::chrono::seconds(140))->faults.at(0).end(), std::chrono::seconds(40));
+}
+
+TEST(ChaosPlan, FollowsALongerTtlOfTheBuiltInStack) {
+  ChaosPlanRequest asked = request();
+  const ChaosPlan quick = make(asked).value();
+  asked.overrides = {"stack.postgres.ttl=32s"};
+  const ChaosPlan slow = make(asked).value();
+  EXPECT_EQ(*slow.plan.duration, minutes(10));
+  EXPECT_EQ(slow.plan.faults.at(0).end(), 4 * quick.plan.faults.at(0).end());
+  EXPECT_EQ(slow.schedule.faults.size(), slow.plan.faults.size());
+  EXPECT_THAT(language::scaled_limits_note(slow.plan),
+              testing::EndsWith(": served_again postgres.append within from 20 s to 80.0 s; "
+                                "served_again identity.token within from 20 s to 80.0 s."));
 }
 
 }  // namespace

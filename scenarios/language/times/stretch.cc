@@ -1,29 +1,14 @@
 #include "scenarios/language/times/stretch.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cmath>
 
-#include "harness/cell/target_list.h"
-#include "scenarios/language/times/own_limits.h"
+#include "scenarios/language/times/limit_scope.h"
 
 namespace chamber::language {
 namespace {
-
-// Whether it is done to the component, or to one that the component needs.
-bool disturbs_component(const FaultEntry& fault, const ComponentSpec& spec) {
-  return std::ranges::any_of(targets_in(fault.target ? **fault.target : *fault.kind), [&](const std::string& target) {
-    const std::string name = component_named_by(target);
-    return name == spec.name || std::ranges::count(spec.needs, name) > 0;
-  });
-}
-
-// A single node waits for its timeouts only after it, or what it needs, was down.
-bool depends_on_timeouts(const Plan& plan, const ComponentSpec& spec, const Vocabulary& vocabulary) {
-  const std::int64_t nodes = plan.stack.nodes(spec.name);
-  return spec.timing && nodes > 0 && std::ranges::any_of(plan.faults, [&](const FaultEntry& fault) {
-           return disturbs_component(fault, spec) && (nodes > 1 || vocabulary.fault(*fault.kind)->stops_service);
-         });
-}
 
 double slowdown(const FailoverTimes& real, const FailoverTimes& assumed) {
   return std::max(seconds(real.detection) / seconds(assumed.detection), seconds(real.whole) / seconds(assumed.whole));
@@ -46,34 +31,100 @@ std::string why_times_stay(const Plan& plan, const ComponentSpec& spec, const Pa
       timing.times(written).detection != timing.times(defaults_of(spec.settings)).detection)
     return "the scenario states its own " + timing.settings.front();
   const auto is_overridden = [](const FaultEntry& fault) {
-    return fault.at.source.file().empty() || (fault.length && fault.length->source.file().empty());
+    return fault.at.source.text().starts_with("--set ") ||
+           (fault.length && fault.length->source.text().starts_with("--set "));
   };
   return std::ranges::any_of(plan.faults, is_overridden) ? "the command sets the time of a fault" : "";
 }
 
-}  // namespace
+// In whole milliseconds, as people write times.
+Duration multiplied_time(Duration time, double factor) {
+  return std::chrono::milliseconds(std::llround(seconds(time) * factor * 1000));
+}
 
-Plan stretched(Plan plan, double times, const std::string& why) {
-  const double more = times / (plan.stretch ? plan.stretch->factor : 1);
-  if (more <= 1) return plan;
-  plan.stretch = Stretch{times, why};
-  const auto stretch_value = [&](Duration& time, document::Source& source) {
-    const double millis = std::round(seconds(time) * more * 1000);  // as people write them
-    time = std::chrono::milliseconds(static_cast<std::int64_t>(millis));
-    source = document::Source::said(fmt::format("{} × {:.1f}: {}", source.text(), more, why));
-  };
-  const auto stretch = [&](Located<Duration>& time) { stretch_value(time.value, time.source); };
-  for (FaultEntry& fault : plan.faults) {
-    stretch(fault.at);
-    if (fault.length) stretch(*fault.length);
-  }
-  stretch(plan.duration);
+document::Source multiplied_source(const document::Source& source, double factor, const std::string& why) {
+  return document::Source::said(fmt::format("{} × {:.1f}: {}", source.text(), factor, why));
+}
+
+// A limit that is written as a duration. A named budget already comes from the slower servers.
+struct FixedLimit {
+  const CheckEntry* check;
+  Located<ParameterValue>* parameter;
+  ScaledLimit values;
+  bool is_built_in;
+};
+
+std::vector<FixedLimit> fixed_limits_of(Plan& plan) {
+  const Stretch earlier = plan.stretch.value_or(Stretch{});
+  std::vector<FixedLimit> limits;
   for (CheckEntry& check : plan.checks) {
     for (auto& [name, parameter] : check.parameters.all()) {
-      auto* const limit = std::get_if<Budget>(&parameter.value);
-      if (limit != nullptr && limit->name.empty()) stretch_value(limit->fixed, parameter.source);
+      const auto* const budget = std::get_if<Budget>(&parameter.value);
+      if (budget == nullptr || !budget->name.empty() || parameter.source.is_default()) continue;
+      const ScaledLimit now{check.kind + " " + *check.subject, name, budget->fixed, budget->fixed};
+      const auto scaled = std::ranges::find_if(earlier.limits, [&](const ScaledLimit& one) {
+        return one.check == now.check && one.parameter == now.parameter && one.used == now.used;
+      });
+      const bool was_scaled = scaled != earlier.limits.end() && parameter.source.file().empty() &&
+                              !parameter.source.text().starts_with("--");
+      limits.push_back(
+          {&check, &parameter, was_scaled ? *scaled : now, was_scaled || is_from_catalogue(parameter.source)});
     }
   }
+  return limits;
+}
+
+void raise_limit(FixedLimit& limit, const SlowerComponent& cause) {
+  const Duration longer = multiplied_time(limit.values.written, cause.factor);
+  if (longer <= limit.values.used) return;
+  limit.parameter->source =
+      multiplied_source(limit.parameter->source, seconds(longer) / seconds(limit.values.used), cause.why);
+  std::get<Budget>(limit.parameter->value).fixed = limit.values.used = longer;
+}
+
+void lengthen_faults(Plan& plan, double factor, const std::string& why) {
+  const auto lengthen = [&](Located<Duration>& time) {
+    time = {multiplied_time(*time, factor), multiplied_source(time.source, factor, why)};
+  };
+  for (FaultEntry& fault : plan.faults) {
+    lengthen(fault.at);
+    if (fault.length) lengthen(*fault.length);
+  }
+  lengthen(plan.duration);
+}
+
+}  // namespace
+
+Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary& vocabulary) {
+  std::erase_if(slower, [&](const SlowerComponent& one) {
+    return one.factor <= 1 || !depends_on_timeouts(plan, *vocabulary.component(one.name), vocabulary);
+  });
+  if (slower.empty()) return plan;
+  std::ranges::stable_sort(slower, std::greater(), &SlowerComponent::factor);
+  const SlowerComponent& slowest = slower.front();
+  std::vector<FixedLimit> limits = fixed_limits_of(plan);
+  const bool has_own_limit = !std::ranges::all_of(limits, &FixedLimit::is_built_in);
+  const bool faults_grow = !has_own_limit || std::ranges::count(plan.checks, "roles_changed", &CheckEntry::kind) > 0;
+
+  Stretch stretch = plan.stretch.value_or(Stretch{});
+  stretch.limits.clear();
+  for (FixedLimit& limit : limits) {
+    if (!limit.is_built_in) continue;
+    const LimitScope scope{plan, vocabulary, *limit.check, limit.values.written};
+    if (faults_grow && scope.contains_fault()) raise_limit(limit, slowest);
+    for (const SlowerComponent& one : slower) {
+      if (scope.contains_failover(*vocabulary.component(one.name))) raise_limit(limit, one);
+    }
+    if (limit.values.used > limit.values.written) stretch.limits.push_back(limit.values);
+  }
+  if (slowest.factor > stretch.factor && faults_grow) {
+    lengthen_faults(plan, slowest.factor / stretch.factor, slowest.why);
+    stretch.factor = slowest.factor;
+    stretch.why = slowest.why + (has_own_limit ? "; your own limits stay as written" : "");
+  } else if (stretch.factor <= 1) {
+    stretch.why = slowest.why + ", but without `roles_changed` your own limits may include the length of a fault";
+  }
+  plan.stretch = std::move(stretch);
   return plan;
 }
 
@@ -96,20 +147,20 @@ bool has_slower_stack(const Plan& plan, const Vocabulary& vocabulary) {
 }
 
 Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& vocabulary) {
-  Stretch most;
+  std::vector<SlowerComponent> slower;
   for (const ComponentSpec& spec : vocabulary.components) {
     if (!depends_on_timeouts(plan, spec, vocabulary)) continue;
     const Parameters settings = settings_in_files(written, spec);
     const FailoverTimes real = spec.timing->times(plan.stack.find(spec.name)->settings);
     const double factor = slowdown(real, spec.timing->times(settings));
-    if (factor <= most.factor) continue;
+    if (factor <= 1) continue;
     if (const std::string why = why_times_stay(plan, spec, settings); why.empty()) {
-      most = {factor, real.about};
+      slower.push_back({spec.name, factor, real.about});
     } else {
       plan.stretch = Stretch{1, fmt::format("{}, but {}", real.about, why)};
     }
   }
-  return stretched_keeping_own_limits(std::move(plan), most.factor, most.why);
+  return stretched(std::move(plan), std::move(slower), vocabulary);
 }
 
 std::string stretch_note(const Plan& plan) {
@@ -118,6 +169,24 @@ std::string stretch_note(const Plan& plan) {
     return fmt::format("The scenario's times are {:.1f} times as long: {}.", plan.stretch->factor, plan.stretch->why);
   return fmt::format("The scenario's times are not stretched, so a fault may end before a failover: {}.",
                      plan.stretch->why);
+}
+
+std::string scaled_limits_note(const Plan& plan) {
+  if (!plan.stretch || plan.stretch->limits.empty()) return "";
+  std::vector<std::string> limits;
+  std::string previous;
+  for (const ScaledLimit& limit : plan.stretch->limits) {
+    const std::string change =
+        fmt::format("{} from {:g} s to {:.1f} s", limit.parameter, seconds(limit.written), seconds(limit.used));
+    if (limit.check == previous) {
+      limits.back() += ", " + change;
+    } else {
+      limits.push_back(limit.check + " " + change);
+    }
+    previous = limit.check;
+  }
+  return fmt::format("Built-in limits were scaled to the servers' longer failover timeouts: {}.",
+                     fmt::join(limits, "; "));
 }
 
 }  // namespace chamber::language

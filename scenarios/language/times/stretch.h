@@ -2,16 +2,22 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/language/plan.h"
 
 namespace chamber::language {
 
-// Makes these `times` as long as written: the start and length of each fault, the duration, and each limit on downtime
-// or data age that is written as a duration. Named budgets already come from the slower system; rates, timeouts and
-// latency limits stay. Each changed value has `why` as its source. A plan that is already stretched as much is
-// returned unchanged. Pure.
-[[nodiscard]] Plan stretched(Plan plan, double times, const std::string& why);
+struct SlowerComponent {
+  std::string name;
+  double factor = 1;  // its failover takes this many times as long as the scenario assumes
+  std::string why;
+};
+
+// Applies "Time scaling" of harness/docs/reference/scenario.md. Fault times and the duration follow the slowest
+// component that a fault concerns. A built-in limit follows the failover or the fault that it contains, and a user's
+// limit never changes. Factors count from the written times, so two calls do not multiply.
+[[nodiscard]] Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary& vocabulary);
 
 // Lengthens the load, if necessary, so that it sees the end of an outage that starts with the last fault.
 [[nodiscard]] Plan outlasting(Plan plan, Duration outage);
@@ -19,11 +25,13 @@ namespace chamber::language {
 // Whether a fault depends on a component whose failover timeouts are longer than chamber's defaults.
 [[nodiscard]] bool has_slower_stack(const Plan& plan, const Vocabulary& vocabulary);
 
-// Stretches the plan by the failover timeout that grew most since `written`, the stack without any override. The times
+// Stretches the plan by the failover timeouts that grew since `written`, the stack without any override. The times
 // stay if the scenario states its own timeout, or an override states the time of a fault.
 [[nodiscard]] Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& vocabulary);
 
 // A sentence about Plan::stretch for the terminal and the reports. Empty without one.
 [[nodiscard]] std::string stretch_note(const Plan& plan);
+// A sentence that names the limits that grew. Empty if none did.
+[[nodiscard]] std::string scaled_limits_note(const Plan& plan);
 
 }  // namespace chamber::language

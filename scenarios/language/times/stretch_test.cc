@@ -9,6 +9,10 @@
 namespace chamber {
 namespace {
 
+language::Plan on_platform(const language::Plan& plan, const std::vector<language::SlowerComponent>& slower) {
+  return stretched(plan, slower, language::standard_vocabulary());
+}
+
 TEST(Stretch, TimesOfFaultsAndTheWholeAreLonger) {
   const language::PlanRequest request{.file = "x.yaml", .text = R"(
 name: x
@@ -23,7 +27,7 @@ checks: [{linearizable: vault.register}]
 )"};
   const auto plan = language::make_plan(request, language::standard_vocabulary());
   ASSERT_TRUE(plan) << plan.error().message();
-  const language::Plan longer = stretched(*plan, 26.0 / 6.0, "its time-outs are five times ours");
+  const language::Plan longer = on_platform(*plan, {{"vault", 26.0 / 6.0, "its time-outs are five times ours"}});
   EXPECT_EQ(longer.faults[0].at.value, std::chrono::milliseconds(17333));
   EXPECT_EQ(longer.faults[0].length->value, std::chrono::milliseconds(43333));
   EXPECT_FALSE(longer.faults[1].length);
@@ -32,7 +36,7 @@ checks: [{linearizable: vault.register}]
   EXPECT_EQ(longer.load[0].timeout.value, std::chrono::seconds(2));
 }
 
-TEST(Stretch, LimitsThatAreWrittenAsDurationsFollow) {
+TEST(Stretch, APlatformChangesNoLimitFromTheCommand) {
   const auto plan =
       language::make_plan({.file = "scenarios/failover/vault-quorum-lost-and-back.yaml",
                            .overrides = {"checks=[{outage: vault.register, at_most: 16s, total: raft.election_budget}, "
@@ -40,8 +44,10 @@ TEST(Stretch, LimitsThatAreWrittenAsDurationsFollow) {
                                          "fails_when.checks=[outage]"}},
                           language::standard_vocabulary());
   ASSERT_TRUE(plan) << plan.error().message();
-  const language::Plan longer = stretched(*plan, 4, "slower");
-  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("at_most")->fixed, std::chrono::seconds(64));
+  const language::Plan longer = on_platform(*plan, {{"vault", 4, "slower"}});
+  EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("at_most")->fixed, std::chrono::seconds(16));
+  EXPECT_EQ(*longer.duration, *plan->duration);
+  EXPECT_EQ(scaled_limits_note(longer), "");
   EXPECT_EQ(longer.checks[0].parameters.get<language::Budget>("total")->name, "raft.election_budget");
   EXPECT_EQ(*longer.checks[1].parameters.get<Duration>("p99"), std::chrono::seconds(1));
 }
@@ -131,21 +137,63 @@ checks:
     EXPECT_EQ(limit_seconds(plan, 0, "at_most"), 15);
     EXPECT_EQ(fault_seconds(plan), fails_over ? 25 : 10);
     EXPECT_THAT(stretch_note(plan), testing::HasSubstr("your own limits"));
+    const language::Plan slower = on_platform(plan, {{"postgres", 4, "a platform"}});
+    EXPECT_EQ(limit_seconds(slower, 0, "at_most"), 15);
+    EXPECT_EQ(fault_seconds(slower), fails_over ? 40 : 10);
   }
 }
 
+// "CHECK PARAMETER SECONDS" for each limit that grew, after the plan was saved and read again.
+std::vector<std::string> grown_limits(const language::Plan& plan) {
+  const language::Plan saved = language::plan_from_json(to_json(plan).dump(), "plan.json").value();
+  std::vector<std::string> limits;
+  for (const language::ScaledLimit& limit : saved.stretch.value().limits)
+    limits.push_back(fmt::format("{} {} {:g}", limit.check, limit.parameter, seconds(limit.used)));
+  return limits;
+}
+
 TEST(Stretch, ALimitFromTheCommandStaysBesideABuiltInOneThatFollows) {
-  auto request = language::Catalogue::open().value().request("store-leader-stands-still").value();
-  request.overrides = {kPatroni4, "checks[1].at_most=500ms"};
-  const auto plan = language::make_plan(request, language::standard_vocabulary()).value();
-  EXPECT_EQ(limit_seconds(plan, 1, "at_most"), 0.5);
-  EXPECT_EQ(limit_seconds(plan, 1, "total"), 2.5);
+  const auto checks = failover_plan("vault-disk-full", {}).value().checks;
+  const auto outage =
+      static_cast<std::size_t>(std::ranges::find(checks, "outage", &language::CheckEntry::kind) - checks.begin());
+  const auto plan =
+      on_platform(failover_plan("vault-disk-full", {fmt::format("checks[{}].at_most=5s", outage)}).value(),
+                  {{"vault", 2, "slower"}});
+  EXPECT_EQ(limit_seconds(plan, outage, "at_most"), 5);
+  EXPECT_EQ(limit_seconds(plan, outage, "total"), 30);
+  EXPECT_THAT(scaled_limits_note(plan), testing::HasSubstr("outage vault.register total from 15 s to 30.0 s"));
+}
+
+TEST(Stretch, OnlyLimitsThatContainTheFailoverGrow) {
+  const auto plan = failover_plan("rolling-restart", {kPatroni4}).value();
+  EXPECT_THAT(grown_limits(plan),
+              testing::ElementsAre("outage identity.token total 20", "outage postgres.append total 20"));
+  EXPECT_THAT(grown_limits(on_platform(plan, {{"postgres", 3, "slower"}, {"vault", 5, "slowest"}})),
+              testing::IsSupersetOf({"outage postgres.append total 24"}));
+  EXPECT_THAT(grown_limits(failover_plan("store-leader-stands-still", {kPatroni4}).value()), testing::IsEmpty());
+  EXPECT_THAT(grown_limits(on_platform(failover_plan("vault-leader-killed", {}).value(), {{"vault", 4, "slower"}})),
+              testing::IsEmpty());
+}
+
+TEST(Stretch, OnlyLimitsThatContainTheFaultGrow) {
+  EXPECT_THAT(grown_limits(failover_plan("postgres-primary-disk-full", {kPatroni4}).value()),
+              testing::ElementsAre("outage postgres.append at_most 35", "outage postgres.append total 35"));
+  const auto all_off =
+      language::make_plan({.file = "scenarios/recovery/whole-platform-off-and-on.yaml", .overrides = {kPatroni4}},
+                          language::standard_vocabulary());
+  EXPECT_THAT(grown_limits(all_off.value()), testing::Contains("outage vault.register at_most 37.5"));
+}
+
+TEST(Stretch, APlatformStretchesNothingWithoutAFaultOnItsSlowComponent) {
+  for (const language::Plan& plan :
+       {plan_with_stack("postgres: 3", {"faults=[]"}), plan_with_stack("postgres: 3, vault: 3", {}, "vault.leader")})
+    EXPECT_FALSE(on_platform(plan, {{"postgres", 6, "slower"}}).stretch);
 }
 
 TEST(Stretch, APlatformAndAStackDoNotMultiply) {
   const language::Plan plan = plan_with_stack("postgres: 3", {kPatroni4});
-  EXPECT_EQ(fault_seconds(stretched(plan, 2, "a platform")), 25);
-  EXPECT_EQ(fault_seconds(stretched(plan, 4, "a platform")), 40);
+  EXPECT_EQ(fault_seconds(on_platform(plan, {{"postgres", 2, "a platform"}})), 25);
+  EXPECT_EQ(fault_seconds(on_platform(plan, {{"postgres", 4, "a platform"}})), 40);
 }
 
 TEST(Stretch, TheLoadOutlastsALongOutage) {
