@@ -19,6 +19,7 @@
 #include "harness/session/cell_timeouts.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/client/fill_cell.h"
 #include "harness/session/host/cell_host.h"
 #include "harness/session/named_stack.h"
 #include "harness/session/progress.h"
@@ -37,8 +38,11 @@ using nlohmann::json;
 
 Result<json> bring_up(CellConnection& connection, const UpOptions& options, Duration timeout, Progress& progress) {
   const auto limit = std::chrono::ceil<std::chrono::seconds>(timeout);
-  return connection.command({{"do", "up"}, {"until", options.until}, {"timeout_s", limit.count()}},
-                            [&](const json& event) { progress.event(event); });
+  const auto on_event = [&](const json& event) { progress.event(event); };
+  json answer =
+      CHAMBER_TRY(connection.command({{"do", "up"}, {"until", options.until}, {"timeout_s", limit.count()}}, on_event));
+  if (options.until == "applications") CHAMBER_CHECK(fill_cell(connection, on_event));
+  return answer;
 }
 
 void say_up(const UpOptions& options, const std::string& id, const json& bring_up, Progress& progress) {
@@ -79,6 +83,7 @@ Result<int> up(const UpOptions& options) {
                             .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),
                             .stop_timeout = timeouts.stop};
     const Target target = CHAMBER_TRY(Target::parse(options.on));
+    CHAMBER_CHECK(admit_data(stack, target, request.folder));
     auto cell = CHAMBER_TRY(
         target.start_cell(request, stack, options.common.servers, [&](const json& event) { progress.event(event); }));
     const json opened = CHAMBER_TRY(cell->open(stack, options.common.servers));

@@ -87,17 +87,6 @@ bool is_in_memory(const Growth& growth, const language::Plan& plan, ServerData d
   return data == ServerData::kInMemory || language::setting_of(plan, growth.component, "can_lose_power") == "true";
 }
 
-Result<Room> available_room(const std::filesystem::path& folder) {
-  std::error_code problem;
-  std::filesystem::path existing = std::filesystem::absolute(folder, problem);
-  while (existing.has_relative_path() && !std::filesystem::exists(existing, problem)) existing = existing.parent_path();
-  const std::filesystem::space_info space = std::filesystem::space(existing, problem);
-  if (problem)
-    return fail(ErrorKind::kHarness, "measuring the free disk of {}: {}", folder.string(), problem.message());
-  return Room{static_cast<double>(space.available),
-              std::min(machine_memory_mib("MemAvailable") * 1024 * 1024, static_cast<double>(usable_memory()))};
-}
-
 std::string room_text(double bytes) {
   return bytes_text(static_cast<std::uint64_t>(bytes));
 }
@@ -125,6 +114,17 @@ Result<RoomEstimate> estimate_room(const language::Plan& plan, ServerData data) 
       estimate.not_included.push_back(*load.name());
   }
   return estimate;
+}
+
+Result<Room> available_room(const std::filesystem::path& folder) {
+  std::error_code problem;
+  std::filesystem::path existing = std::filesystem::absolute(folder, problem);
+  while (existing.has_relative_path() && !std::filesystem::exists(existing, problem)) existing = existing.parent_path();
+  const std::filesystem::space_info space = std::filesystem::space(existing, problem);
+  if (problem)
+    return fail(ErrorKind::kHarness, "measuring the free disk of {}: {}", folder.string(), problem.message());
+  return Room{static_cast<double>(space.available),
+              std::min(machine_memory_mib("MemAvailable") * 1024 * 1024, static_cast<double>(usable_memory()))};
 }
 
 Result<void> require_room(const language::Plan& plan, const Room& needed, const Room& available) {

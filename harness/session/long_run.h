@@ -33,6 +33,9 @@ enum class ServerData : std::uint8_t {
 // kInput when the plan lasts longer than a credential or certificate of the cell.
 [[nodiscard]] Result<RoomEstimate> estimate_room(const language::Plan& plan, ServerData data);
 
+// On this machine, with the run in `folder`, which need not exist yet.
+[[nodiscard]] Result<Room> available_room(const std::filesystem::path& folder);
+
 // kHarness, "not run: …", when the estimate exceeds what is available.
 Result<void> require_room(const language::Plan& plan, const Room& needed, const Room& available);
 

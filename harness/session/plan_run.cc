@@ -19,7 +19,9 @@
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/client/fill_cell.h"
 #include "harness/session/long_run.h"
+#include "harness/session/platform/platform_cycles.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/real_timing.h"
@@ -29,6 +31,7 @@
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
+#include "scenarios/language/times/shift.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/words/cell_stack.h"
@@ -82,6 +85,7 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
     progress.line(note.text);
     record.found.push_back(note);
   }
+  if (!run.is_replay) run.plan = language::unshifted(std::move(run.plan));
   // A change needs no stretching: its load waits for the rollout.
   if (!run.is_replay && run.change == nullptr) {
     const std::string before = run.keeps_duration ? "" : language::stretch_note(run.plan);
@@ -99,6 +103,7 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
       progress.line(fmt::format("its times are {:.1f} times as long: {}", record.stretched, record.why_stretched));
     }
   }
+  if (!run.is_replay) run.plan = with_cycles_of(platform, std::move(run.plan));
   run.platform = std::move(record);
   return {};
 }
@@ -179,7 +184,12 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   }
   const Target target =
       run.change != nullptr ? Target::of_revision(run.on, run.change->platform) : CHAMBER_TRY(Target::parse(run.on));
+  // An attached run is admitted before its platform's cycle is applied.
+  if (target.is_attached() && plan.shift)
+    return fail(ErrorKind::kInput, "{}: `shift` needs a cell; remove it with an attach file",
+                plan.shift->source.text());
   if (run.until.empty()) {
+    CHAMBER_CHECK(admit_data(stack, target, run.out.empty() ? run.common.runs : run.out));
     const std::string needs = CHAMBER_TRY(admit_long_run(plan, target, run.out.empty() ? run.common.runs : run.out));
     if (!needs.empty()) progress.line(needs);
   }
@@ -209,6 +219,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
     const json up = CHAMBER_TRY(
         cell->connection().command({{"do", "up"}, {"until", until}, {"timeout_s", limit.count()}}, on_event));
     progress.brought_up(up.at("bring_up"));
+    if (run.until.empty()) CHAMBER_CHECK(fill_cell(cell->connection(), on_event));
     const Fd plan_text = CHAMBER_TRY(plan_file(plan));
     CHAMBER_TRY(cell->connection().command(run_message(run, run_folder, started), on_event, {plan_text.get()}));
     note_failed_jobs(run_folder, run);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "fixtures/broken/breakages.h"
+#include "harness/check/verdict.h"
 #include "harness/document/parse.h"
 #include "scenarios/language/extends.h"
 #include "scenarios/language/validate.h"
@@ -228,6 +229,12 @@ Shape<std::vector<SkippedInvariant>> skipped_invariants_shape() {
 
 Shape<std::vector<KnownDefect>> known_defects_shape() {
   const Shape<std::string> any = document::text();
+  std::vector<document::Option<std::string>> classes;
+  for (int i = 0; i <= static_cast<int>(ViolationClass::kOther); ++i) {
+    const std::string name(to_string(static_cast<ViolationClass>(i)));
+    classes.push_back({name, name, ""});
+  }
+  const Shape<std::string> class_name = document::choice<std::string>("a class of violation", classes);
   const Shape<KnownDefect> one =
       Object<KnownDefect>("a known defect")
           .required("server", &KnownDefect::server, any, "The server, as `chamber servers` names it.")
@@ -238,7 +245,13 @@ Shape<std::vector<KnownDefect>> known_defects_shape() {
           .optional("upstream", &KnownDefect::upstream, any, "The upstream issue, such as minio/minio#18395.")
           .optional("after", &KnownDefect::after, any,
                     "The fault that triggers the defect, such as lose_power. Earlier failures are not excused. "
-                    "Default: the first fault.");
+                    "Default: the first fault.")
+          .optional("classes", &KnownDefect::classes,
+                    document::list_of(class_name, "a list of classes", 1, kMostEntries),
+                    "The classes of violation that the defect causes, such as lost. Default: any.")
+          .optional("log", &KnownDefect::log, any, "A text that a server logs when the defect shows.")
+          .optional("after_unknown_write", &KnownDefect::after_unknown_write, document::flag(),
+                    "The defect damages only keys that just had a write with an unknown outcome.");
   return document::list_of(one, "a list of known defects", 0, kMostEntries);
 }
 
@@ -265,6 +278,9 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary) {
       .optional("faults", &Scenario::faults,
                 document::list_of(fault_shape(vocabulary), "a list of faults", 0, kMostFaults),
                 "The faults to inject, with their times.")
+      .optional("shift", &Scenario::shift, document::percentage(),
+                "Delays the faults and the end of the load by this share of the failure detection cycle, such as "
+                "Patroni's loop_wait.")
       .optional("within_tolerance", &Scenario::within_tolerance, document::flag(),
                 "A fault waits until its component has fewer affected nodes than it tolerates. A fault that cannot "
                 "start before its end time is skipped and reported.")

@@ -103,6 +103,7 @@ struct Scenario {
   std::optional<FailsWhen> fails_when;
   std::vector<SkippedInvariant> skip_invariants;
   std::vector<KnownDefect> known_defects;
+  std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
 };
 
 [[nodiscard]] document::Shape<std::vector<SkippedInvariant>> skipped_invariants_shape();

@@ -174,6 +174,22 @@ std::map<std::string, Located<std::int64_t>> resolve_counts(const StackEntry& en
   return counts;
 }
 
+void check_common_keys(const ResolvedComponent& component, Mistakes& mistakes) {
+  if (*component.tolerates > *component.nodes) {
+    mistakes.add(
+        component.tolerates.source,
+        fmt::format("{} cannot tolerate {} failed nodes, because it has {}; lower `tolerates` or raise `nodes`",
+                    component.name, *component.tolerates, *component.nodes));
+  }
+  const std::string& version = *component.version;
+  if (!component.declaration && version != kDefaultVersion &&
+      version.find_first_of("0123456789") == std::string::npos) {
+    mistakes.add(component.version.source,
+                 fmt::format("{} is not a version; write one as `chamber servers` shows it, such as 1.21.4",
+                             document::quote(version)));
+  }
+}
+
 }  // namespace
 
 const ResolvedComponent* ResolvedStack::find(std::string_view component) const {
@@ -230,6 +246,7 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
       component.version = written->second.version.value_or(component.version);
       for (const auto& [name, setting] : written->second.settings.all()) component.settings.set(name, setting);
     }
+    check_common_keys(component, mistakes);
     if (spec.timing && spec.timing->adjust_defaults != nullptr) spec.timing->adjust_defaults(component.settings);
     if (const std::string broken = spec.rule ? spec.rule(component) : ""; !broken.empty()) {
       // A message that starts with a path into a map, such as "parameters.port", points at that map.

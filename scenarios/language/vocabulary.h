@@ -71,6 +71,13 @@ struct FailoverTiming {
   void (*adjust_defaults)(Parameters& settings) = nullptr;  // to the server's version
 };
 
+// A lost node is noticed after `longest - period` to `longest`, depending on the moment of the fault.
+struct DetectionCycle {
+  Duration period{};  // zero: the component has no such cycle
+  Duration longest{};
+  std::string about = {};  // "Patroni's ttl is 20 s and its loop_wait 1 s"
+};
+
 struct ComponentSpec {
   std::string name;
   std::string doc;
@@ -98,6 +105,7 @@ struct ComponentSpec {
   bool monitors = false;                           // it is an AlertSource and watches all the others
   std::optional<Declaration> declaration = {};     // of a team's own service
   std::optional<FailoverTiming> timing = {};
+  DetectionCycle (*cycle)(const Parameters& settings) = nullptr;
 };
 
 struct TargetSpec {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/check/data/filled_data.h"
 #include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/lost_since.h"
@@ -17,6 +18,12 @@ namespace {
 Result<std::vector<Check>> upheld(const CheckRequest& request) {
   return std::vector<Check>{
       {request.name(), [kind = request.subject()](const History& history) { return check_upheld(history, kind); }}};
+}
+
+Result<std::vector<Check>> filled_data(const CheckRequest& request) {
+  return std::vector<Check>{{request.name(), [component = request.subject()](const History& history) {
+                               return check_filled_data(history, component);
+                             }}};
 }
 
 // How long the role that the check is about may be vacant in one election.
@@ -188,6 +195,11 @@ std::vector<CheckWord> fault_checks() {
             .subject = Subject::kFault,
             .needs_fault = true},
            upheld},
+          {{.name = kFilledData,
+            .doc = "A sample of the data that the component was filled with is unchanged at the end. It runs whenever "
+                   "the stack has sizes.",
+            .subject = Subject::kComponent},
+           filled_data},
           alerted_word(),
           lost_since_word(),
           passes_word()};

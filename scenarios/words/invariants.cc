@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "fixtures/platform/data/data_set.h"
 #include "fixtures/platform/models/guarantees.h"
 #include "fixtures/registry/registry.h"
+#include "harness/check/data/filled_data.h"
+#include "harness/check/recovery/service_restored.h"
 #include "harness/check/transactions/transactions.h"
 #include "scenarios/words/words.h"
 
@@ -67,7 +70,28 @@ std::vector<Invariant> invariants_of(const Plan& plan) {
       if (std::ranges::none_of(plan.checks, replaces_it)) invariants.push_back(std::move(invariant));
     }
   }
+  for (const ResolvedComponent& component : plan.stack.components) {
+    const Definition* const definition = find_definition(definitions(), component.name);
+    if (definition == nullptr || definition->data == nullptr || definition->data->sizes(component.settings).empty())
+      continue;
+    const CheckEntry check{kFilledData, {component.name, {}}, {}};
+    if (std::ranges::none_of(plan.checks, [&](const CheckEntry& listed) { return replaces(listed, check); }))
+      invariants.push_back({.check = check});
+  }
   return invariants;
+}
+
+Duration locks_expire_in(const Plan& plan, const LoadEntry& load) {
+  Invariant restored;
+  restored.check.kind = kServiceRestored;
+  const WorkloadDefinition* const workload = find_workload(*load.workload);
+  if (workload != nullptr && workload->refine != nullptr) workload->refine(restored, load, plan);
+  Duration longest = restored.grace_after_faults.value_or(Duration());
+  for (const CheckEntry& listed : plan.checks) {
+    if (listed.kind != "served_again" || *listed.subject != *load.name()) continue;
+    if (const auto limit = listed.parameters.get<Duration>("one_key_within")) longest = std::max(longest, *limit);
+  }
+  return longest;
 }
 
 }  // namespace chamber::language

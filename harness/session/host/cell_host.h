@@ -8,6 +8,7 @@
 //       lock; and "found": […] (harness/cell/found.h), components that others made. A second descriptor has the
 //       revisions of `chamber change` (fixtures/kubernetes/change/deployer.h)
 //   {"do": "up", "until": phase, "timeout_s": n}          events: {"event": "task", …}
+//   {"do": "fill", "files": [component, …]}  with a descriptor for each; events: {"event": "progress", …}
 //   {"do": "run", "run": name, "command": text, "started": wall}   events: {"event": "progress", …},
 //       and once a second {"event": "live", …} (wire_format.h)
 //   {"do": "judge", …}  the same without load and faults: the bring-up, as far as it was made, is judged

@@ -6,6 +6,7 @@
 #include <array>
 #include <thread>
 
+#include "fixtures/platform/data/filling.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/service/workloads/definitions.h"
@@ -41,6 +42,19 @@ Result<json> try_service(Platform& platform, const std::function<void(const json
   return json{{"done", true}};
 }
 
+// `files` names the component of each descriptor.
+Result<json> fill_with_data(Platform& platform, const std::function<void(const json&)>& tell, const Message& message,
+                            const std::stop_token& stop) {
+  std::map<std::string, int> files;
+  for (std::size_t i = 0; i < message.descriptors.size(); ++i)
+    files[message.body.at("files").at(i).get<std::string>()] = message.descriptors[i].get();
+  const auto progress = [&](const std::string& line) {
+    tell({{"event", "progress"}, {"what", "fill"}, {"text", line}});
+  };
+  CHAMBER_CHECK(fill_platform(platform, files, stop, progress));
+  return json{{"done", true}};
+}
+
 // Only when the cell ends: until then, no_secret_leaked must find them in every run.
 Result<bool> mask_logs(const std::filesystem::path& cell) {
   std::error_code missing;
@@ -63,6 +77,10 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
   if (!platform_) return fail(ErrorKind::kHarness, "the cell is not open yet");
   if (what == "up") return up(tell, request, stop);
   if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
+  if (what == "fill") {
+    const std::lock_guard lock(changing_);
+    return fill_with_data(*platform_, tell, message, stop);
+  }
   if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
   if (what == "status") return status();
   if (what == "stack") return json{{"done", true}, {"stack", to_json(platform_->stack())}};

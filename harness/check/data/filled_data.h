@@ -1,0 +1,18 @@
+// Whether the data that a component was filled with is still there. The history has events with the check's name:
+// kBroken for each item that is missing, then kHeld if the whole sample was read, or kNote with the reason why not.
+#pragma once
+
+#include "harness/check/verdict.h"
+#include "harness/history/history.h"
+
+namespace chamber {
+
+inline constexpr const char* kFilledData = "filled_data";
+
+[[nodiscard]] inline std::string filled_data_name(const std::string& component) {
+  return kFilledData + (" " + component);
+}
+
+[[nodiscard]] CheckResult check_filled_data(const History& history, const std::string& component);
+
+}  // namespace chamber
