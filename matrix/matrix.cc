@@ -47,11 +47,12 @@ const std::vector<std::string>& plain_axes() {
   return names;
 }
 
-// The axes by which a selector may choose: six by name, and version.COMPONENT.
+// The axes by which a selector may choose: six by name, version.COMPONENT and vary.PATH.
 Json selector_schema() {
   Json schema = {{"type", "object"}, {"properties", Json::object()}, {"minProperties", 1}};
   for (const std::string& axis : plain_axes()) schema["properties"][axis] = values_shape().schema();
-  schema["patternProperties"] = {{"^version\\.[a-z0-9-]+$", values_shape().schema()}};
+  schema["patternProperties"] = {{"^version\\.[a-z0-9-]+$", values_shape().schema()},
+                                 {"^vary\\.", values_shape().schema()}};
   schema["additionalProperties"] = false;
   return schema;
 }
@@ -60,7 +61,7 @@ bool is_axis(const std::string& name) {
   for (const std::string& axis : plain_axes()) {
     if (name == axis) return true;
   }
-  return name.starts_with("version.");
+  return name.starts_with("version.") || name.starts_with(kVaryAxis);
 }
 
 // Reads a selector out of a map; keys for which `other` says true belong to something else.
@@ -129,14 +130,18 @@ Shape<Axes> axes_shape() {
   const auto versions =
       document::map_of(document::label("a component's name"), axis, "a map from components to versions");
   Axes initial;
+  initial.environment = {{"as-written", {}}};
+  initial.configuration = {{"minimal", {}}};
   initial.substrate = {{"local", {}}};
   initial.phase = {{kComplete, {}}};
   return Object<Axes>("a map of axes", "A case has one value of each.", initial)
-      .required("environment", &Axes::environment, axis, "Names from matrix/environments.yaml.")
-      .required("configuration", &Axes::configuration, axis, "Names from matrix/environments.yaml.")
+      .optional("environment", &Axes::environment, axis, "Names from matrix/environments.yaml.")
+      .optional("configuration", &Axes::configuration, axis, "Names from matrix/environments.yaml.")
       .optional("substrate", &Axes::substrate, axis,
                 "Where the nodes run: local, kind or a platform file, as in `chamber run --on`.")
       .optional("versions", &Axes::versions, versions, "An axis version.COMPONENT for each component that is named.")
+      .optional("vary", &Axes::vary, document::map_of(value_shape(), axis, "a map from paths to values"),
+                "An axis vary.PATH for each value of the scenario that is named, with paths as in `--set`.")
       .optional("phase", &Axes::phase, axis, "complete, or a bring-up phase to stop after.")
       .optional(
           kSystem, &Axes::system, axis,
@@ -173,6 +178,8 @@ Shape<Matrix> matrix_shape() {
                     "How often a case that did not pass is run again; one that passes then is a flake.")
           .optional("limit", &Running::limit, document::duration({std::chrono::seconds(1), std::chrono::hours(48)}),
                     "The longest that a case may take.")
+          .optional("shift_faults", &Running::shift_faults, document::flag(),
+                    "The repeats of --times spread the faults evenly over the failure detection cycle.")
           .optional("share_cells", &Running::share_cells, document::flag(),
                     "Cases with the same stack run one after another in one cell. This saves their bring-ups, but each "
                     "case sees the changes of the previous one.");

@@ -51,8 +51,9 @@ struct Axes {
   std::vector<Located<std::string>> substrate;
   std::map<std::string, std::vector<Located<std::string>>> versions;  // by component
   std::vector<Located<std::string>> phase;
-  std::vector<Located<std::string>> system;    // empty: no such axis, and all are healthy
-  std::vector<Located<std::string>> scenario;  // patterns
+  std::vector<Located<std::string>> system;                            // empty: no such axis, and all are healthy
+  std::vector<Located<std::string>> scenario;                          // patterns
+  std::map<std::string, std::vector<Located<std::string>>> vary = {};  // by the path that --set takes
 };
 
 struct Exclusion {
@@ -80,6 +81,7 @@ struct Running {
   Located<std::int64_t> retries{0};
   std::optional<Located<Duration>> limit;  // of one case; none: what its scenario may take, with room
   Located<bool> share_cells{false};
+  Located<bool> shift_faults{false};
 };
 
 enum class Cover { kAll, kPairwise, kFirstSubstrate };
@@ -99,11 +101,12 @@ struct Matrix {
   Running run;
 };
 
-inline constexpr const char* kPinned = "pinned";      // a version: what fixtures/servers.yaml prefers
-inline constexpr const char* kSystem = "system";      // the axis
-inline constexpr const char* kHealthy = "healthy";    // a value of it
-inline constexpr const char* kBroken = "broken";      // a value of it
-inline constexpr const char* kComplete = "complete";  // the phase axis: all phases, then the scenario
+inline constexpr std::string_view kVaryAxis = "vary.";  // followed by the path
+inline constexpr const char* kPinned = "pinned";        // a version: what fixtures/servers.yaml prefers
+inline constexpr const char* kSystem = "system";        // the axis
+inline constexpr const char* kHealthy = "healthy";      // a value of it
+inline constexpr const char* kBroken = "broken";        // a value of it
+inline constexpr const char* kComplete = "complete";    // the phase axis: all phases, then the scenario
 
 [[nodiscard]] document::Shape<Matrix> matrix_shape();
 // `shown` stands for the file in positions.

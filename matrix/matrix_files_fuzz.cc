@@ -7,6 +7,7 @@
 #include "harness/base/fuzzing.h"
 #include "matrix/environment.h"
 #include "matrix/matrix.h"
+#include "matrix/measure/variant.h"
 #include "matrix/plan/plan.h"
 #include "matrix/plan/stack_overrides.h"
 #include "matrix/result.h"
@@ -43,6 +44,13 @@ void check_saved_files(std::string_view text) {
   }
 }
 
+void check_variants(std::string_view text) {
+  static_cast<void>(variant_of_command(text));
+  const auto values = split_values(text);
+  if (!accepted(values)) return;
+  for (const std::string& value : *values) require(id_part(value, value, 1).find_first_of("/. ") == std::string::npos);
+}
+
 void check_pattern(std::string_view text) {
   const std::string_view pattern = text.substr(0, 100);
   require(fits_pattern(pattern, pattern));
@@ -57,5 +65,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   chamber::matrix::check_written_files(text);
   chamber::matrix::check_saved_files(text);
   chamber::matrix::check_pattern(text);
+  chamber::matrix::check_variants(text);
   return 0;
 }

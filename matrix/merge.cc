@@ -41,6 +41,7 @@ Result<MatrixResult> merge(const Plan& plan, std::vector<ShardResult> shards) {
   MatrixResult merged{.matrix = plan.matrix, .about = plan.about, .digest = plan.digest(), .axes = plan.axes};
   merged.left_out = plan.left_out;
   merged.pairs = plan.pairs;
+  merged.is_measurement = plan.is_measurement;
   std::map<int, std::string> seen;
   std::map<std::string, CaseResult> cases;
   const int of = shards.empty() ? 1 : shards.front().result.of;

@@ -4,9 +4,12 @@
 #include <array>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "harness/document/json_value.h"
 #include "matrix/contradictions.h"
+#include "matrix/measure/run_downtime.h"
+#include "matrix/measure/summary.h"
 #include "matrix/run/violations.h"
 
 namespace chamber::matrix {
@@ -75,6 +78,8 @@ Shape<Facts> facts_shape() {
       .optional("known_defects", &F::known_defects, texts(), "Each declared defect, with its outcome in this run.")
       .optional("not_enforced", &F::not_enforced, texts(),
                 "Each check that ran but does not count, with the reason and its finding.")
+      .optional("downtimes", &F::downtimes, many(downtime_shape()), "Of each workload.")
+      .optional("missed_only_limits", &F::missed_only_limits, flag(), "It failed only on limits of service.")
       .optional("impact", &F::impact, impact, "What the faults did to clients and data.")
       .optional("notes", &F::notes, texts(), "Old server versions and stretched times.");
 }
@@ -111,6 +116,7 @@ Shape<CaseResult> case_shape() {
   return one
       .required("interrupted", &C::interrupted, count<int>(), "Attempts that were interrupted; they do not count.")
       .optional("says", &C::says, any_text(), "Digest of its scenario; empty if the plan has none.")
+      .optional("variant", &C::variant, any_text(), "Its values of the vary axes.")
       .optional("overridden", &C::overridden, texts(), "Each setting that was not applied, with the reason.")
       .required("attempts", &C::attempts, many(attempt_shape()), "");
 }
@@ -172,6 +178,9 @@ Shape<MatrixResult> make_result_shape() {
       .required("jobs", &M::jobs, count<int>(), "The highest number of cases that ran in parallel.")
       .required("host", &M::host, host, "");
   add_sums(matrix);
+  add_derived<M, std::vector<DowntimeSummary>>(matrix, "downtime", many(downtime_summary_shape()), summarize_downtime,
+                                               "Downtime and lost writes by scenario, workload and variant.", false);
+  matrix.optional("is_measurement", &M::is_measurement, flag(), "A missed limit does not fail it; a lost write does.");
   return matrix.optional("interrupted", &M::interrupted, flag(), "The run was interrupted before all cases ran.")
       .optional("notes", &M::notes, texts(), "Additional notes.")
       .required("cells", &M::cases, many(case_shape()), "The cases.")
@@ -194,6 +203,18 @@ const Shape<MatrixResult>& result_shape() {
 void add_violations(Attempt& read) {
   if (read.status != Status::kFailed || !read.facts.violations.empty()) return;
   read.facts.violations = violations_in(read.why, read.evidence);
+}
+
+// A missed limit is a valid figure. An outage that never ended is not.
+Status status_in_measurement(const CaseResult& test) {
+  const Attempt* const attempt = test.telling();
+  if (attempt == nullptr) return test.status;
+  const Facts& facts = attempt->facts;
+  if (std::ranges::any_of(facts.downtimes, [](const Downtime& one) { return one.lost_writes.value_or(0) > 0; }))
+    return Status::kFailed;
+  if (!facts.missed_only_limits || !facts.violations.empty()) return test.status;
+  const bool is_whole = facts.faults_proved == facts.faults && std::ranges::all_of(facts.downtimes, &Downtime::ended);
+  return is_whole ? Status::kPassed : Status::kInconclusive;
 }
 
 }  // namespace
@@ -241,9 +262,11 @@ std::uint64_t MatrixResult::flakes() const {
 
 int MatrixResult::exit_code() const {
   if (interrupted) return kInterruptedCode;
-  if (count(Status::kFailed) > 0) return 1;
-  if (count(Status::kError) > 0) return 3;
-  return cases.empty() || count(Status::kPassed) + count(Status::kKnownDefect) < cases.size() ? 4 : 0;
+  std::set<Status> seen;
+  for (const CaseResult& test : cases) seen.insert(is_measurement ? status_in_measurement(test) : test.status);
+  if (seen.contains(Status::kFailed)) return 1;
+  if (seen.contains(Status::kError)) return 3;
+  return !seen.empty() && std::ranges::all_of(seen, is_expected) ? 0 : 4;
 }
 
 std::string_view MatrixResult::verdict() const {
@@ -274,6 +297,7 @@ CaseResult result_of(const Case& test, std::vector<Attempt> attempts) {
   result.status = status_of(result.attempts);
   result.says = test.says.value_or("");
   result.overridden = test.overridden;
+  result.variant = test.variant;
   return result;
 }
 

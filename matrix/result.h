@@ -53,6 +53,22 @@ struct Impact {
   bool has_platform = true;            // it ran on a platform file or under an operator
 };
 
+struct DowntimePart {
+  std::string phase;  // "detection"
+  double seconds = 0;
+};
+
+// The longest outage of one workload in one run, and the writes that it lost.
+struct Downtime {
+  std::string workload;
+  double seconds = 0;
+  bool ended = true;  // false: the load ended first, so it lasted at least that long
+  std::optional<double> limit_s = {};
+  bool met_limit = false;
+  std::vector<DowntimePart> parts = {};
+  std::optional<std::uint64_t> lost_writes = {};  // none: no check could tell
+};
+
 // What one run of a case told about itself.
 struct Facts {
   double bring_up_s = 0;
@@ -72,6 +88,8 @@ struct Facts {
   std::vector<std::string> not_enforced = {};   // one line for each check that does not count, with reason and finding
   std::optional<Impact> impact = {};            // results before 0.6.0 have it only for a platform file
   std::vector<std::string> notes = {};          // old server versions and stretched times
+  std::vector<Downtime> downtimes = {};         // results before 0.7.0 have none
+  bool missed_only_limits = false;              // it failed, and only in checks of downtime, latency or availability
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.
@@ -109,6 +127,7 @@ struct CaseResult {
   int interrupted = 0;                       // attempts that the end of the runner cut short; they count for nothing
   std::string says = {};                     // digest of its scenario, as in the plan; empty: not told
   std::vector<std::string> overridden = {};  // as in the plan
+  std::string variant = {};                  // as in the plan
 
   // The attempt that its status is of: the first that broke a promise of safety, else the last.
   [[nodiscard]] const Attempt* telling() const;
@@ -138,6 +157,7 @@ struct MatrixResult {
   PairCount pairs = {};
   bool interrupted = false;             // its user ended it before all was run
   std::vector<std::string> notes = {};  // what a reader must know besides
+  bool is_measurement = false;          // a missed limit does not fail it, and any lost write does
 
   [[nodiscard]] std::uint64_t count(Status status) const;
   [[nodiscard]] std::uint64_t flakes() const;

@@ -10,6 +10,7 @@
 #include "harness/document/special_file.h"
 #include "harness/document/timestamp.h"
 #include "harness/session/wire_format.h"
+#include "reports/format/escape.h"
 #include "reports/results/page.h"
 #include "reports/run/report.h"
 
@@ -25,20 +26,34 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-Result<std::size_t> add(Store& store, const fs::path& path, const std::string& release) {
+Result<std::vector<results::KeptRun>> runs_to_store(const fs::path& path, const std::string& release) {
   const fs::path file = fs::is_directory(path) ? path / kResultFile : path;
   CHAMBER_CHECK(document::refuse_special_file(file));
   std::ifstream text(file);
   if (!text) return fail(ErrorKind::kInput, "{} can't be read", file.string());
   const auto result = nlohmann::json::parse(text, nullptr, false);
   if (result.is_discarded()) return fail(ErrorKind::kInput, "{} is not JSON", file.string());
-  return store.add(CHAMBER_TRY(results::runs_of(result, fs::absolute(file).string(), release)));
+  return results::runs_of(result, fs::absolute(file).string(), release);
 }
 
 Result<int> add_all(Store& store, const ResultsOptions& options) {
   std::size_t added = 0;
-  for (const std::string& folder : options.words) added += CHAMBER_TRY(add(store, folder, release_of(options.common)));
-  std::fputs(fmt::format("{} new\n", added).c_str(), stdout);
+  std::size_t labelled = 0;
+  const std::string release = release_of(options.common);
+  for (const std::string& folder : options.words) {
+    const auto runs = CHAMBER_TRY(runs_to_store(folder, release));
+    added += CHAMBER_TRY(store.add(runs));
+    const Store::Labelled done = CHAMBER_TRY(store.label(runs));
+    labelled += done.runs;
+    for (const std::string& other : done.other_releases) {
+      fmt::print(
+          stderr,
+          "warning: {} is already stored as {}, and keeps that release because a gate may use it as a baseline\n",
+          escape_terminal(folder), escape_terminal(other));
+    }
+  }
+  fmt::print("{} new{}\n", added,
+             labelled == 0 ? "" : fmt::format(", {} labelled {}", labelled, escape_terminal(release)));
   return 0;
 }
 
@@ -115,7 +130,7 @@ void keep_results(const CommonOptions& options, const fs::path& folder) {
   if (place.empty()) return;
   const Result<std::size_t> added = [&]() -> Result<std::size_t> {
     Store store = CHAMBER_TRY(Store::open(place));
-    return add(store, folder, release_of(options));
+    return store.add(CHAMBER_TRY(runs_to_store(folder, release_of(options))));
   }();
   if (added) return;
   std::fputs(fmt::format("chamber: the result is not kept: {}\n", added.error().message()).c_str(), stderr);

@@ -1,7 +1,11 @@
 #include "matrix/plan/fitting.h"
 
+#include <algorithm>
+
+#include "fixtures/platform/data/filling.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cell/substrates.h"
+#include "scenarios/language/times/shift.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 
@@ -14,6 +18,18 @@ constexpr double kBringUpSecondsPerNode = 0.5;
 constexpr double kJudgeSeconds = 3;
 constexpr double kMemoryMib = 200;
 constexpr double kMemoryMibPerNode = 130;
+
+constexpr double kSlowestFill = 10;  // times its estimate
+
+Result<void> add_filling(const Stack& stack, Fitted& fitted) {
+  const auto all = CHAMBER_TRY(data_needs(definitions(), stack));
+  for (const auto& [component, needs] : all) {
+    fitted.estimate.seconds += needs.seconds;
+    fitted.estimate.memory_mib += needs.bytes / (1 << 20);
+    fitted.limit_s += kSlowestFill * needs.seconds;
+  }
+  return {};
+}
 
 }  // namespace
 
@@ -49,12 +65,13 @@ Fitted Fitter::in_numbers(const language::Plan& plan, Fitted fitted) const {
     fitted.components.insert(component.name);
   }
   fitted.bring_up_s = kBringUpSeconds + kBringUpSecondsPerNode * nodes;
+  if (!plan.faults.empty()) fitted.cycle_s = seconds(language::shift_period(plan));
   fitted.load_s = seconds(*plan.duration);
-  fitted.estimate.seconds = fitted.bring_up_s + seconds(*plan.duration) + seconds(*plan.settle) + kJudgeSeconds;
-  fitted.estimate.memory_mib = kMemoryMib + kMemoryMibPerNode * nodes;
+  fitted.estimate.seconds += fitted.bring_up_s + seconds(*plan.duration) + seconds(*plan.settle) + kJudgeSeconds;
+  fitted.estimate.memory_mib += kMemoryMib + kMemoryMibPerNode * nodes;
   // Twice the load: a machine at its limit drains what it queued behind it.
-  fitted.limit_s = seconds(*plan.timeouts.start) + 2 * seconds(*plan.duration) + seconds(*plan.settle) +
-                   seconds(*plan.timeouts.stop) + seconds(*plan.timeouts.check);
+  fitted.limit_s += seconds(*plan.timeouts.start) + 2 * seconds(*plan.duration) + seconds(*plan.settle) +
+                    seconds(*plan.timeouts.stop) + seconds(*plan.timeouts.check);
   return fitted;
 }
 
@@ -71,8 +88,44 @@ Result<StackSetup> Fitter::setup(const std::string& environment, const std::stri
 
 Result<Fitted> Fitter::fitted(const StackSetup& setup, const std::string& scenario) {
   const language::Scenario written = CHAMBER_TRY(read_once(scenario));
+  return with_overrides(stack_overrides(written.stack, setup, sources_.vocabulary), scenario);
+}
+
+Result<Fitted> Fitter::varied(const Fitted& base, const std::string& scenario,
+                              const std::vector<Assignment>& assignments) const {
+  if (assignments.empty() || !base.misfit.empty()) return base;
+  const auto refuse = [&](const document::Source& source, const std::string& why) {
+    return fail(ErrorKind::kInput, "{}: {} cannot run with {}: {}", source.text(), scenario, variant_text(assignments),
+                why);
+  };
+  StackOverrides overrides = base.overrides;
+  for (const Assignment& one : assignments) {
+    for (const language::ComponentSpec& component : sources_.vocabulary.components) {
+      const std::string path = "stack." + component.name;
+      if (!one.path.starts_with(path + ".")) continue;
+      const auto counts_nodes = [&](const Assignment& other) {
+        return (path + ".nodes.").starts_with(other.path + ".");
+      };
+      const auto unnamed = overrides.unnamed.extract(component.name);
+      if (std::ranges::any_of(assignments, counts_nodes)) continue;
+      if (!base.components.contains(component.name))
+        return refuse(one.source,
+                      fmt::format("it has no {}; use a scenario that has, or also set {}.nodes", component.name, path));
+      if (unnamed) overrides.arguments.push_back(fmt::format("{}.nodes={}", path, unnamed.mapped()));
+    }
+    overrides.arguments.push_back(one.text());
+  }
+  Fitted made = CHAMBER_TRY(with_overrides(std::move(overrides), scenario));
+  if (made.misfit.empty()) return made;
+  // The position is that of a value which is wrong by itself, if there is one.
+  const auto is_wrong = [&](const Assignment& one) { return assignments.size() > 1 && !varied(base, scenario, {one}); };
+  const auto wrong = std::ranges::find_if(assignments, is_wrong);
+  return refuse((wrong == assignments.end() ? assignments.front() : *wrong).source, made.misfit);
+}
+
+Result<Fitted> Fitter::with_overrides(StackOverrides overrides, const std::string& scenario) const {
   Fitted fitted;
-  fitted.overrides = stack_overrides(written.stack, setup, sources_.vocabulary);
+  fitted.overrides = std::move(overrides);
   language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(scenario));
   request.overrides = fitted.overrides.arguments;
   const auto plan = language::make_plan(request, reader_);
@@ -84,6 +137,7 @@ Result<Fitted> Fitter::fitted(const StackSetup& setup, const std::string& scenar
     fitted.cannot = without_place(stack.error().message());
   } else {
     fitted.has_operator = operated_component(definitions(), *stack) != nullptr;
+    if (const auto added = add_filling(*stack, fitted); !added) fitted.cannot = without_place(added.error().message());
   }
   for (const SubstrateLimits& substrate : substrates()) {
     std::string why = language::why_not_on(substrate, *plan, sources_.vocabulary);

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <vector>
 
+#include "matrix/measure/variant.h"
 #include "matrix/plan/plan.h"
 #include "matrix/plan/stack_overrides.h"
 #include "scenarios/language/plan.h"
@@ -25,6 +26,7 @@ struct Fitted {
   double bring_up_s = 0;  // the part of it until the stack is ready
   double load_s = 0;      // and that under load
   double limit_s = 0;
+  double cycle_s = 0;         // over which repeats shift its faults
   bool has_operator = false;  // its times are stretched when the cell is up, as for a platform file
 
   // Empty when the substrate or platform file can run it.
@@ -50,7 +52,12 @@ class Fitter {
   // Scenario files are read once. kInput when one is wrong by itself.
   [[nodiscard]] Result<Fitted> fitted(const StackSetup& setup, const std::string& scenario);
 
+  // With the values of the `vary` axes on top. kInput when the scenario does not take them.
+  [[nodiscard]] Result<Fitted> varied(const Fitted& base, const std::string& scenario,
+                                      const std::vector<Assignment>& assignments) const;
+
  private:
+  [[nodiscard]] Result<Fitted> with_overrides(StackOverrides overrides, const std::string& scenario) const;
   [[nodiscard]] Result<language::Scenario> read_once(const std::string& name);
   [[nodiscard]] Fitted in_numbers(const language::Plan& plan, Fitted fitted) const;
 

@@ -57,6 +57,11 @@ std::string difference(const Plan& before, const Plan& now) {
 std::vector<std::size_t> shard_cases(const Plan& plan, int shard, int of) {
   std::vector<std::size_t> order(plan.cases.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
+  if (plan.is_measurement) {
+    // Whole rounds, so that every variant meets every machine equally often.
+    std::erase_if(order, [&](std::size_t i) { return (plan.cases[i].round - 1) % of != shard - 1; });
+    return order;
+  }
   std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
     return plan.cases[a].estimate.seconds > plan.cases[b].estimate.seconds;
   });

@@ -36,6 +36,8 @@ struct Case {
   std::optional<std::string> says = {};      // digest of its scenario (scenario_digest.h); none: the plan does not tell
   std::optional<std::string> shares = {};    // cases of one name run one after the other in one living cell
   std::vector<std::string> overridden = {};  // one line for each setting that is not applied, with the reason
+  std::string variant = {};                  // its values of the `vary` axes: see variant_text()
+  std::int64_t round = 1;                    // which repeat it is; a round starts before the next
 
   // Its promise is broken on purpose: it passes when that is noticed.
   [[nodiscard]] bool is_broken() const;
@@ -71,6 +73,8 @@ struct Plan {
   std::uint64_t combinations = 0;
   PairCount pairs = {};
   std::int64_t retries = 0;
+  bool shifts_faults = false;   // repeats cover the detection cycle
+  bool is_measurement = false;  // of `chamber measure`
 
   // Tells plans apart whose cases differ, or what their scenarios say: 16 hexadecimal digits.
   [[nodiscard]] std::string digest() const;
@@ -92,7 +96,7 @@ struct PlanSources {
 
 // Leaves only the cases whose values fit: by axis its patterns, of which one must. kInput when nothing is left.
 Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::string>>& wanted);
-// Each case so many times, as cases of their own: "….2".
+// Each case so many times, as cases of their own: "….2". With `shifts_faults` each round gets its own `shift`.
 void repeat(Plan& plan, int times);
 
 // The cases of one shard of `of`, 1 ≤ shard ≤ of: in all shards together each case once. Balanced by the plan's own

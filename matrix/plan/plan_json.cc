@@ -48,6 +48,8 @@ Shape<Case> planned_shape() {
       .optional("cannot", &Case::cannot, short_text(), "")
       .optional("says", &Case::says, short_text(), "")
       .optional("shares", &Case::shares, short_text(), "")
+      .optional("variant", &Case::variant, document::any_text(), "")
+      .optional("round", &Case::round, document::whole({1, INT32_MAX}), "")
       .optional("overridden", &Case::overridden, document::texts(), "");
 }
 
@@ -75,6 +77,8 @@ Shape<Plan> plan_shape() {
                 "")
       .required("combinations", &Plan::combinations, document::seed_number(), "")
       .required("pairs", &Plan::pairs, pairs, "")
+      .optional("shifts_faults", &Plan::shifts_faults, document::flag(), "")
+      .optional("is_measurement", &Plan::is_measurement, document::flag(), "")
       .required("retries", &Plan::retries, document::whole({0, 100}), "");
 }
 

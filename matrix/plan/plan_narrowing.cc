@@ -63,6 +63,10 @@ void repeat(Plan& plan, int times) {
   for (int number = 2; number <= times; ++number) {
     for (Case test : once) {
       test.id += fmt::format(".{}", number);
+      test.round = number;
+      if (plan.shifts_faults)
+        test.arguments.insert(test.arguments.end(),
+                              {"--set", fmt::format("shift={:.4g}%", 100.0 * (number - 1) / times)});
       plan.cases.push_back(std::move(test));
     }
   }

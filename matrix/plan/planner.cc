@@ -70,9 +70,10 @@ class Planner {
     for (const Axis& axis : axes_) plan.axes.push_back(axis.name);
     plan.combinations = space.combinations();
     plan.pairs = count_pairs(space, chosen);
+    plan.shifts_faults = *matrix_.run.shift_faults && !matrix_.axes.vary.contains("shift");
     plan.retries = *matrix_.run.retries;
     for (const Row& row : chosen) {
-      plan.cases.push_back(case_of(row));
+      plan.cases.push_back(CHAMBER_TRY(case_of(row)));
       plan.cases.back().required = required.empty() || any_matches(required, row);
       for (const auto& [pattern, priority] : priorities) {
         if (matches(pattern, row)) plan.cases.back().priority = priority;
@@ -81,14 +82,16 @@ class Planner {
     note_unused_settings(chosen, plan.cases);
     for (const Row& row : not_run) {
       chosen.push_back(row);
-      plan.cases.push_back(case_of(row));
+      plan.cases.push_back(CHAMBER_TRY(case_of(row)));
       plan.cases.back().required = true;
       plan.cases.back().cannot = rules_[*space.forbids(row)].because;
     }
     if (*matrix_.run.share_cells) share_cells(plan);
     plan.left_out = left_out(space, chosen);
-    std::stable_sort(plan.cases.begin(), plan.cases.end(), [](const Case& a, const Case& b) {
-      return std::tuple(-a.priority, -a.estimate.seconds) < std::tuple(-b.priority, -b.estimate.seconds);
+    // Reports compare with the first variant, so those stay as written. The runner starts the longest first anyway.
+    const bool has_variants = !matrix_.axes.vary.empty();
+    std::ranges::stable_sort(plan.cases, {}, [&](const Case& test) {
+      return std::pair(-test.priority, has_variants ? 0 : -test.estimate.seconds);
     });
     return plan;
   }
@@ -312,6 +315,10 @@ class Planner {
     for (std::size_t i = 0; i < values.size(); ++i) {
       if (values[i] == kPinned || values[i] == kHealthy) continue;
       std::string text = values[i];
+      if (axes_[i].name.starts_with(kVaryAxis)) {
+        if (axes_[i].values.size() == 1) continue;
+        text = id_part(axes_[i].name, text, row[i] + 1);
+      }
       if (i + 1 == values.size()) text = short_name(text);
       id += (id.empty() ? "" : ".") + as_name(text);
     }
@@ -323,15 +330,21 @@ class Planner {
     return families_.at(name) == 1 ? name : scenario;
   }
 
-  static std::string without_family(const std::string& scenario) { return scenario.substr(scenario.find('/') + 1); }
+  static std::string without_family(const std::string& scenario) { return scenario.substr(scenario.rfind('/') + 1); }
 
-  [[nodiscard]] Case case_of(const Row& row) {
+  [[nodiscard]] Result<Case> case_of(const Row& row) {
     const std::vector<std::string> values = values_of(row);
-    const Fitted& fitted = fitted_of(row);
-    Case test{.id = id_of(row), .values = values};
+    std::vector<Assignment> varied;
+    for (const auto& [path, written] : matrix_.axes.vary) {
+      const std::string& value = values[axis(std::string(kVaryAxis) + path)];
+      varied.push_back({path, value, std::ranges::find(written, value, &Located<std::string>::value)->source});
+    }
+    const Fitted fitted = CHAMBER_TRY(fitter_.varied(fitted_of(row), values.back(), varied));
+    Case test{.id = id_of(row), .values = values, .variant = variant_text(varied)};
     test.cannot = fitted.cannot;
     test.overridden = fitted.overrides.overridden;
     test.estimate = fitted.estimate;
+    if (*matrix_.run.shift_faults) test.estimate.seconds += fitted.cycle_s / 2;
     test.limit_s = fitted.limit_s;
     test.arguments.push_back(values.back());
     for (const std::string& override_text : fitted.overrides.arguments) {

@@ -241,5 +241,23 @@ TEST_F(AskedFor, AProfileThatTakesNodesAwaySaysSo) {
               ElementsAre("postgres.nodes=3 of the scenario is not applied: the profile minimal sets 1"));
 }
 
+TEST_F(AskedFor, AnImpossibleVersionOrToleranceIsAnInputError) {
+  for (const char* const settings : {"{postgres: {version: banana}}", "{postgres: {tolerates: 7}}"}) {
+    const auto plan = planned(kPlain, "", settings);
+    ASSERT_FALSE(plan) << settings;
+    EXPECT_THAT(plan.error().message(), StartsWith("e.yaml:3:"));
+  }
+}
+
+TEST_F(AskedFor, AVaryAxisWinsOverTheScenarioAndCanBeSelected) {
+  scenario("plain", "{postgres: {nodes: 3, ttl: 12s}}");
+  const std::string axes = std::string(kPlain) + ", vary: {stack.postgres.ttl: [20s, 30s, 2s]}";
+  EXPECT_THAT(planned(axes).error().message(), StartsWith("m.yaml:3:"));
+  const Plan plan = planned(axes, "exclude: [{vary.stack.postgres.ttl: 2s, because: x}]").value();
+  ASSERT_EQ(plan.cases.size(), 2U);
+  EXPECT_EQ(plan.cases[1].id, "live.c.local.ttl-30s.complete.plain");
+  EXPECT_EQ(setting(plan.cases[1], "postgres", "ttl"), "30s");
+}
+
 }  // namespace
 }  // namespace chamber::matrix

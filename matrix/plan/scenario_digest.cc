@@ -10,8 +10,10 @@ namespace {
 std::vector<std::string> settings_of(const Case& test) {
   if (test.arguments.empty()) return {};
   std::vector<std::string> settings{test.arguments.front()};
-  for (std::size_t i = 1; i + 1 < test.arguments.size(); i += 2) {
-    if (test.arguments[i] == "--set") settings.push_back(test.arguments[i + 1]);
+  for (std::size_t i = 1; i + 1 < test.arguments.size(); ++i) {
+    // The repeats of a case share its digest, and differ in their shift.
+    if (test.arguments[i] == "--set" && !test.arguments[i + 1].starts_with("shift="))
+      settings.push_back(test.arguments[i + 1]);
   }
   return settings;
 }
@@ -33,7 +35,8 @@ std::string digest_of(const document::Json& json) {
 Result<std::string> digest_of(const std::vector<std::string>& settings, const language::Catalogue& catalogue,
                               const language::Reader& reader) {
   document::Json plan = CHAMBER_TRY(plan_of(settings, catalogue, reader));
-  plan.erase("file");  // another checkout is elsewhere
+  plan.erase("file");    // another checkout is elsewhere
+  plan.erase("cycles");  // they follow from the stack
   return digest_of(plan);
 }
 

@@ -46,6 +46,11 @@ Axis scenario_axis(const Matrix& matrix, const language::Catalogue& catalogue, M
       add_value(axis, name);
     }
     if (found) continue;
+    // A command line may name any file.
+    if (pattern.source.file().empty() && catalogue.find(*pattern)) {
+      add_value(axis, *pattern);
+      continue;
+    }
     mistakes.add(pattern.source, fmt::format("no scenario is called {}{}", document::quote(*pattern),
                                              document::did_you_mean(*pattern, names)));
   }
@@ -86,6 +91,11 @@ std::vector<Axis> resolve_axes(const Matrix& matrix, const PlanSources& sources,
                    fmt::format("there is no component {}, whose versions these are", component));
     }
     for (const Located<std::string>& version : versions) add_value(axis, *version);
+    axes.push_back(std::move(axis));
+  }
+  for (const auto& [path, values] : matrix.axes.vary) {
+    Axis axis{std::string(kVaryAxis) + path, {}};
+    for (const Located<std::string>& value : values) add_value(axis, *value);
     axes.push_back(std::move(axis));
   }
   axes.push_back(known_values("phase", matrix.axes.phase, phases, "phase", mistakes));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "harness/base/utf8.h"
+#include "matrix/measure/run_downtime.h"
 #include "matrix/run/impact.h"
 #include "matrix/run/violations.h"
 
@@ -77,6 +78,7 @@ Facts facts_of(const nlohmann::json& result) {
     facts.fault_s += std::max(0.0, fault.at("end_s").get<double>() - fault.at("start_s").get<double>());
   }
   facts.impact = impact_of(result);
+  add_downtimes(result, facts);
   return facts;
 }
 

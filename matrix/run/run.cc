@@ -99,7 +99,7 @@ class Runner {
 
   [[nodiscard]] Job job_of(std::size_t index) const {
     const Case& test = plan_.cases[index];
-    return {{index}, test.priority, options_.costs.of(test)};
+    return {{index}, test.priority, options_.costs.of(test), test.round};
   }
 
   struct State {
@@ -391,6 +391,7 @@ class Runner {
     for (const std::size_t test : mine_) all.cases.push_back(result(test));
     all.left_out = plan_.left_out;
     all.pairs = plan_.pairs;
+    all.is_measurement = plan_.is_measurement;
     return all;
   }
 

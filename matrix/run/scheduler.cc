@@ -1,6 +1,7 @@
 #include "matrix/run/scheduler.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace chamber::matrix {
 namespace {
@@ -27,7 +28,7 @@ Scheduler::Scheduler(const Machine& machine, int jobs)
 
 void Scheduler::add(const Job& job) {
   const auto behind = std::upper_bound(waiting_.begin(), waiting_.end(), job, [](const Job& a, const Job& b) {
-    return std::pair(-a.priority, -a.cost.seconds) < std::pair(-b.priority, -b.cost.seconds);
+    return std::tuple(-a.priority, a.round, -a.cost.seconds) < std::tuple(-b.priority, b.round, -b.cost.seconds);
   });
   waiting_.insert(behind, job);
 }

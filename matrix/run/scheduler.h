@@ -1,5 +1,5 @@
-// Which cases go next: by priority, then the longest first, the first of them that fits beside what runs already.
-// Internal to this folder.
+// Which cases go next: by priority and round, then the longest first, the first of them that fits beside what runs
+// already. Internal to this folder.
 #pragma once
 
 #include <deque>
@@ -16,6 +16,7 @@ struct Job {
   std::vector<std::size_t> cases;  // their places in the plan
   std::int64_t priority = 0;
   Estimate cost;
+  std::int64_t round = 1;
 
   void add(const Job& other);
 };

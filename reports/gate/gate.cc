@@ -179,7 +179,8 @@ class Judge {
   }
 
   static RuleResult result_of(std::string rule, std::string says, const gate::Finding& finding) {
-    RuleResult result{.rule = std::move(rule), .says = std::move(says), .evidence = finding.evidence};
+    RuleResult result{
+        .rule = std::move(rule), .says = std::move(says), .evidence = finding.evidence, .undecided = finding.undecided};
     for (const gate::Offender& offender : finding.offenders) result.offenders.push_back(text_of(offender));
     result.verdict = finding.holds ? RuleVerdict::kPass : RuleVerdict::kFail;
     return result;

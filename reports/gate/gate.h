@@ -82,6 +82,7 @@ struct RuleResult {
   std::string evidence = {};                // one line
   std::vector<std::string> offenders = {};  // "production.minimal…: 99.2 % of vault.register"; empty when it passed
   std::vector<std::string> waivers = {};    // that were used, in words
+  std::vector<std::string> undecided = {};  // comparisons that neither break the rule nor confirm it
 };
 
 struct GateResult {

@@ -18,6 +18,7 @@ struct Finding {
   std::string evidence;  // one line
   std::vector<Offender> offenders;
   std::vector<std::string> notes = {};  // what the rule could not judge
+  std::vector<std::string> undecided = {};
 };
 
 using Cases = std::vector<const matrix::CaseResult*>;

@@ -83,6 +83,25 @@ void note_one_sided(const std::vector<Difference>& all, Change side, const std::
                                       plural(figures, "figure"), where, fmt::join(scenarios, ", ")));
 }
 
+// An undecided figure blocks only if it is a downtime whose median grew by half and by a second.
+void list_undecided(const std::vector<Difference>& all, Finding& finding) {
+  std::size_t count = 0;
+  for (const Difference& one : all) {
+    if (one.change != Change::kUndecided) continue;
+    ++count;
+    const bool is_downtime = one.name.starts_with("outage ");
+    if (is_downtime && one.after >= 1.5 * one.before && one.after - one.before >= 1) {
+      finding.offenders.push_back(
+          {"",
+           fmt::format("undecided, but the downtime grew by at least half, so add runs with --times: {}", one.text())});
+    } else {
+      // Downtime comes first, because people see only the start of a long list.
+      finding.undecided.insert(is_downtime ? finding.undecided.begin() : finding.undecided.end(), one.text());
+    }
+  }
+  if (count > 0) finding.evidence += fmt::format("; {} undecided", count);
+}
+
 }  // namespace
 
 Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& around) {
@@ -108,6 +127,7 @@ Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& a
         fmt::format("; {} not compared, {} missing", plural(lacking.size(), "case"), plural(missing_runs(all), "run"));
     finding.offenders.insert(finding.offenders.end(), lacking.begin(), lacking.end());
   }
+  list_undecided(all, finding);
   note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);
   note_one_sided(all, Change::kOnlyAfter, "this release", finding);
   if (const std::string changes = version_changes(baseline.versions, candidate.versions); !changes.empty()) {

@@ -49,6 +49,7 @@ document::Shape<GateResult> result_shape() {
                                       .required("verdict", &R::verdict, verdict, "")
                                       .required("evidence", &R::evidence, any_text(), "")
                                       .required("offenders", &R::offenders, texts(), "")
+                                      .optional("undecided", &R::undecided, texts(), "They do not block.")
                                       .required("waivers", &R::waivers, texts(), "That were used.");
   using G = GateResult;
   document::Object<G> gate("the verdict of a gate");
@@ -78,6 +79,7 @@ std::string render_gate_text(const GateResult& result) {
     out += fmt::format("  {:6} {}\n         {}\n", to_string(rule.verdict), escape_terminal(rule.says),
                        escape_terminal(rule.evidence));
     out += lines_of(rule.offenders, kBullet, escape_terminal);
+    out += lines_of(rule.undecided, "         ? undecided: ", escape_terminal);
   }
   if (!result.not_required.empty()) {
     out += fmt::format("  ! {}\n", not_required_text(result)) + lines_of(result.not_required, kBullet, escape_terminal);
@@ -106,9 +108,9 @@ std::string render_gate_markdown(const GateResult& result) {
                        escape_markdown(rule.evidence));
   }
   for (const RuleResult& rule : result.rules) {
-    if (rule.offenders.empty()) continue;
+    if (rule.offenders.empty() && rule.undecided.empty()) continue;
     out += fmt::format("\n**{}** ({}):\n\n", escape_markdown(rule.says), to_string(rule.verdict));
-    out += lines_of(rule.offenders, "- ", escape_markdown);
+    out += lines_of(rule.offenders, "- ", escape_markdown) + lines_of(rule.undecided, "- undecided: ", escape_markdown);
   }
   if (!result.left_out.empty()) out += "\nLeft out:\n\n";
   for (const std::string& line : result.left_out) out += fmt::format("- {}\n", escape_markdown(line));

@@ -7,8 +7,8 @@
 #include <set>
 
 #include "matrix/matrix.h"
+#include "matrix/measure/statistics.h"
 #include "reports/format/figures.h"
-#include "reports/gate/statistics.h"
 #include "reports/gate/versions.h"
 
 namespace chamber {
@@ -16,38 +16,16 @@ namespace {
 
 constexpr double kSecond = 1000;
 
-// Of shares and rates more is better; of times less.
-bool more_is_better(const std::string& unit) {
-  return unit == "%" || unit == "/s";
-}
-
-// Smaller changes are the clock's and the scheduler's, however often they are seen.
-double floor_of(const std::string& unit) {
-  if (unit == "s") return 0.1;
-  if (unit == "%") return 0.01;
-  return unit == "ms" ? 1 : 0;
-}
+constexpr std::string_view kWithVariant = " with ";
 
 struct Values {
   std::vector<double> before;
   std::vector<double> after;
 };
 
-std::vector<double> negated(std::vector<double> values) {
-  for (double& value : values) value = -value;
-  return values;
-}
-
-Change change_of(const Values& values, const Difference& difference) {
-  const double step = difference.after - difference.before;
-  const double base = difference.unit == "%" ? 100 - difference.before : difference.before;
-  const bool noticed = std::abs(step) > std::max(kNoticed * std::abs(base), floor_of(difference.unit));
-  if (!noticed) return Change::kSame;
-  const bool up = step > 0;
-  const double chance = up ? higher_by_chance(values.before, values.after)
-                           : higher_by_chance(negated(values.before), negated(values.after));
-  if (chance >= kChance) return Change::kSame;
-  return up == more_is_better(difference.unit) ? Change::kBetter : Change::kWorse;
+std::optional<Interval> range_of_values(const std::vector<double>& values) {
+  if (values.empty()) return std::nullopt;
+  return Interval{std::ranges::min(values), std::ranges::max(values)};
 }
 
 struct Sides {
@@ -92,7 +70,7 @@ std::map<std::string, Values> by_versions(const Sides& sides) {
   return groups;
 }
 
-Difference difference_of(const Measured& figure, const std::string& versions, const Values& values) {
+Difference difference_of(const Measured& figure, const std::string& setup, const Values& values) {
   Difference difference{.scenario = figure.scenario,
                         .name = figure.name,
                         .unit = figure.unit,
@@ -100,14 +78,17 @@ Difference difference_of(const Measured& figure, const std::string& versions, co
                         .runs_after = values.after.size(),
                         .before = median(values.before),
                         .after = median(values.after),
-                        .setup = figure.setup + versions};
+                        .setup = setup,
+                        .range_before = range_of_values(values.before),
+                        .range_after = range_of_values(values.after)};
   for (const std::size_t runs : {values.before.size(), values.after.size()}) {
     difference.missing += runs_per_side() - std::min(runs_per_side(), runs);
   }
   if (values.before.empty() || values.after.empty()) {
     difference.change = values.before.empty() ? Change::kOnlyAfter : Change::kOnlyBefore;
   } else {
-    difference.change = difference.missing > 0 ? Change::kTooFewRuns : change_of(values, difference);
+    difference.comparison = compare_samples(values.before, values.after, figure.unit, kChance);
+    difference.change = difference.missing > 0 ? Change::kTooFewRuns : difference.comparison->change;
   }
   return difference;
 }
@@ -115,22 +96,23 @@ Difference difference_of(const Measured& figure, const std::string& versions, co
 }  // namespace
 
 std::string setup_of(const std::string& environment, const std::string& configuration, const std::string& substrate,
-                     const std::string& phase) {
+                     const std::string& phase, const std::string& variant) {
   std::string setup;
   for (const std::string* const part : {&environment, &configuration, &substrate, &phase}) {
     if (!part->empty()) setup += (setup.empty() ? "" : ".") + *part;
   }
-  return setup;
+  return variant.empty() ? setup : fmt::format("{}{}{}", setup, kWithVariant, variant);
 }
 
-// The axes are environment, configuration, substrate, any versions, phase, perhaps system, and scenario.
+// The axes are environment, configuration, substrate, any versions and varied values, phase, perhaps system, and
+// scenario.
 std::string setup_of(const matrix::CaseResult& test) {
   constexpr std::size_t kFewestAxes = 5;
   const std::vector<std::string>& values = test.values;
   if (values.size() < kFewestAxes) return "";
   std::size_t phase = values.size() - 2;
   if (values[phase] == matrix::kHealthy || values[phase] == matrix::kBroken) --phase;
-  return setup_of(values[0], values[1], values[2], values[phase]);
+  return setup_of(values[0], values[1], values[2], values[phase], test.variant);
 }
 
 std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts, const std::string& setup) {
@@ -138,6 +120,11 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
   for (const matrix::BudgetSeen& budget : facts.budgets) {
     if (budget.unit == "operations") continue;  // how much was tried says nothing of how well it went
     all.push_back({scenario, budget.name, budget.unit, budget.observed});
+  }
+  for (const matrix::Downtime& downtime : facts.downtimes) {
+    const std::string name = "outage " + downtime.workload;
+    if (facts.faults > 0 && std::ranges::count(all, name, &Measured::name) == 0)
+      all.push_back({scenario, name, "s", downtime.seconds});
   }
   for (const matrix::Service& service : facts.services) {
     if (service.p99_ms) all.push_back({scenario, "p99 " + service.workload, "ms", *service.p99_ms});
@@ -153,14 +140,43 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
   return all;
 }
 
-std::string_view to_string(Change change) {
-  constexpr std::array<std::string_view, 6> kNames = {"same",         "worse",       "better",
-                                                      "too few runs", "only before", "only after"};
-  return kNames.at(static_cast<std::size_t>(change));
+std::string comparison_text(const SampleComparison& comparison, const std::string& unit) {
+  const auto with_sign = [&](double value) { return (value < 0 ? "-" : "+") + quantity_text(std::abs(value), unit); };
+  std::string text = with_sign(comparison.difference);
+  if (comparison.interval)
+    text += fmt::format(" (interval {} to {})", with_sign(comparison.interval->least),
+                        with_sign(comparison.interval->most));
+  if (comparison.runs_needed) text += fmt::format("; it needs about {} runs on each side", *comparison.runs_needed);
+  return text;
+}
+
+PairedSetups::PairedSetups(const std::vector<Measured>& before, const std::vector<Measured>& after) {
+  std::map<std::pair<std::string_view, std::string_view>, std::array<std::set<std::string_view>, 2>> setups;
+  for (const std::size_t side : {0U, 1U}) {
+    for (const Measured& one : side == 0 ? before : after) {
+      const std::string_view setup = one.setup;
+      setups[{one.scenario, setup.substr(0, setup.find(kWithVariant))}].at(side).insert(setup);
+    }
+  }
+  for (const auto& [key, sides] : setups) {
+    if (sides[0].size() != 1 || sides[1].size() != 1 || sides[0] == sides[1]) continue;
+    const auto variant = [start = key.second.size() + kWithVariant.size()](std::string_view setup) {
+      return setup.size() > start ? setup.substr(start) : "no overrides";
+    };
+    const std::string shared =
+        fmt::format("{}{}{} → {}", key.second, kWithVariant, variant(*sides[0].begin()), variant(*sides[1].begin()));
+    for (const auto& side : sides) names_[{std::string(key.first), std::string(*side.begin())}] = shared;
+  }
+}
+
+std::string PairedSetups::name(const std::string& scenario, const std::string& setup) const {
+  const auto found = names_.find({scenario, setup});
+  return found == names_.end() ? setup : found->second;
 }
 
 bool Difference::was_compared() const {
-  return change == Change::kSame || change == Change::kWorse || change == Change::kBetter;
+  return change == Change::kSame || change == Change::kWorse || change == Change::kBetter ||
+         change == Change::kUndecided;
 }
 
 std::size_t runs_per_side() {
@@ -187,17 +203,23 @@ std::string Difference::text() const {
   const auto shown = [&](double value) {
     return unit == "ms" && value >= kSecond ? seconds_text(value / kSecond) : quantity_text(value, unit);
   };
-  return fmt::format("{}: {} {}, before {}", subject(), name, shown(after), shown(before));
+  return fmt::format("{}: {} {}, before {}{}", subject(), name, shown(after), shown(before),
+                     comparison ? ": " + comparison_text(*comparison, unit) : "");
 }
 
 std::vector<Difference> differences(const std::vector<Measured>& before, const std::vector<Measured>& after) {
-  std::map<std::array<std::string_view, 4>, Sides> figures;
-  for (const Measured& one : before) figures[{one.scenario, one.setup, one.name, one.unit}].before.push_back(&one);
-  for (const Measured& one : after) figures[{one.scenario, one.setup, one.name, one.unit}].after.push_back(&one);
+  const PairedSetups paired(before, after);
+  const auto key_of = [&](const Measured& one) {
+    return std::array{one.scenario, paired.name(one.scenario, one.setup), one.name, one.unit};
+  };
+  std::map<std::array<std::string, 4>, Sides> figures;
+  for (const Measured& one : before) figures[key_of(one)].before.push_back(&one);
+  for (const Measured& one : after) figures[key_of(one)].after.push_back(&one);
   std::vector<Difference> all;
   for (const auto& [key, sides] : figures) {
     const Measured& figure = *(sides.after.empty() ? sides.before : sides.after).front();
-    for (const auto& [versions, values] : by_versions(sides)) all.push_back(difference_of(figure, versions, values));
+    for (const auto& [versions, values] : by_versions(sides))
+      all.push_back(difference_of(figure, key[1] + versions, values));
   }
   return all;
 }

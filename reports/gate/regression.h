@@ -1,15 +1,14 @@
 // Whether figures of runs got worse: outages, latencies, bring-ups, by scenario and setup.
 //
-// A figure is worse when the rank-sum test (statistics.h) gives less than one chance in a thousand that it is not, and
-// its median is a tenth worse at least: what can be told but nobody would notice is no regression. With fewer runs than
-// the test needs nothing is said but how many are missing. A share, such as availability, is compared by what it lacks
-// to 100 %: 99.9 % to 99 % is ten times worse.
+// matrix/measure/comparison.h has the rule. With fewer runs than it needs, only the missing runs are reported.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
+#include "matrix/measure/comparison.h"
 #include "matrix/result.h"
 
 namespace chamber {
@@ -23,9 +22,10 @@ struct Measured {
   std::string versions = {};  // see versions_line()
 };
 
-// Where a scenario ran: "production.minimal.local.complete". Only runs with the same setup are compared.
+// Where a scenario ran: "production.minimal.local.complete with duration=1m". Only runs with the same setup are
+// compared.
 [[nodiscard]] std::string setup_of(const std::string& environment, const std::string& configuration,
-                                   const std::string& substrate, const std::string& phase);
+                                   const std::string& substrate, const std::string& phase, const std::string& variant);
 // Empty for a case that records only its scenario.
 [[nodiscard]] std::string setup_of(const matrix::CaseResult& test);
 
@@ -33,11 +33,19 @@ struct Measured {
 [[nodiscard]] std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts,
                                                const std::string& setup = "");
 
-inline constexpr double kChance = 0.001;
-inline constexpr double kNoticed = 0.1;  // of the earlier median
+// "+2.3 s (interval +1.6 s to +3.4 s)", and the runs that an undecided comparison needs.
+[[nodiscard]] std::string comparison_text(const SampleComparison& comparison, const std::string& unit);
 
-enum class Change : std::uint8_t { kSame, kWorse, kBetter, kTooFewRuns, kOnlyBefore, kOnlyAfter };
-[[nodiscard]] std::string_view to_string(Change change);
+// Where each side ran a single variant of a setup, the two are compared even if they differ.
+class PairedSetups {
+ public:
+  PairedSetups(const std::vector<Measured>& before, const std::vector<Measured>& after);
+  // The name that both sides share: "local.complete with a=1 → a=2". Any other setup keeps its own.
+  [[nodiscard]] std::string name(const std::string& scenario, const std::string& setup) const;
+
+ private:
+  std::map<std::pair<std::string, std::string>, std::string> names_;
+};
 
 struct Difference {
   std::string scenario;
@@ -48,8 +56,11 @@ struct Difference {
   double before = 0;  // medians
   double after = 0;
   Change change = Change::kSame;
-  std::size_t missing = 0;  // runs, of both sides together
-  std::string setup = {};   // followed by the versions, if a side ran several
+  std::size_t missing = 0;                          // runs, of both sides together
+  std::string setup = {};                           // followed by the versions, if a side ran several
+  std::optional<SampleComparison> comparison = {};  // when both sides have the figure
+  std::optional<Interval> range_before = {};        // from the least value to the greatest
+  std::optional<Interval> range_after = {};
 
   // "vault-leader-killed (production.minimal.local.complete)"
   [[nodiscard]] std::string subject() const;

@@ -8,7 +8,7 @@
 #include <numbers>
 
 #include "harness/base/random.h"
-#include "reports/gate/statistics.h"
+#include "matrix/measure/statistics.h"
 
 namespace chamber {
 namespace {

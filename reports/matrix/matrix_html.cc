@@ -11,6 +11,7 @@
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/format/html_page.h"
+#include "reports/matrix/downtime_report.h"
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/run/html_parts.h"
@@ -52,6 +53,7 @@ Judgement judgement_of(const MatrixResult& result) {
 }
 
 std::string word_of(const MatrixResult& result) {
+  if (result.is_measurement && result.exit_code() == 0) return "Measured";
   std::string word(result.verdict());
   word.front() = static_cast<char>(word.front() - 'a' + 'A');
   return word;
@@ -259,11 +261,13 @@ std::string render_matrix_html(const MatrixResult& result) {
                   .script_sha256 = kMatrixScriptSha256,
                   .skip = "map-head",
                   .skip_text = "Skip to the cases",
-                  .body = head(result) + impact_html(result) + figures(result),
+                  .body = head(result),
                   .data = data_of(result)};
+  page.body += (result.is_measurement ? downtime_html(result) : impact_html(result)) + figures(result);
   page.body += causes(group_by_cause(result));
   page.body += notices_html(result);
   page.body += places();
+  if (!result.is_measurement) page.body += downtime_html(result);
   page.body += left_out(result);
   page.body += fmt::format("<footer>On {} cores with {} of memory.</footer>\n", result.host.cpus,
                            bytes_text(static_cast<std::uint64_t>(result.host.memory_mib * 1024 * 1024)));

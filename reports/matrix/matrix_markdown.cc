@@ -6,6 +6,7 @@
 
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
+#include "reports/matrix/downtime_report.h"
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 
@@ -28,6 +29,7 @@ std::string_view sign(Status status) {
 }
 
 std::string verdict(const MatrixResult& result) {
+  if (result.is_measurement && result.exit_code() == 0) return "Measured";
   const std::string_view word = result.verdict();
   const std::string_view sign = word == "pass" ? "✅" : word == "fail" ? "❌" : word == "error" ? "💥" : "❔";
   return fmt::format("{} {}", sign, word);
@@ -114,7 +116,8 @@ std::string render_matrix_markdown(const MatrixResult& result) {
   for (const std::string& note : result.notes) out += fmt::format("\n> {}\n", escape_markdown(note));
   if (result.of > 1) out += fmt::format("\nShard {} of {}.\n", result.shard, result.of);
   const std::vector<ImpactRow> impacts = impact_rows(result);
-  out += impacts.empty() ? map_of(result) : impact_markdown(impacts);
+  if (!result.is_measurement) out += impacts.empty() ? map_of(result) : impact_markdown(impacts);
+  out += downtime_markdown(result);
   const std::vector<CauseGroup> groups = group_by_cause(result);
   if (!groups.empty()) out += "\n| | Cases | Cause | Which |\n|---|---|---|---|\n";
   for (std::size_t i = 0; i < std::min(groups.size(), kMostInText); ++i) {

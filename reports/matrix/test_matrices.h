@@ -105,6 +105,28 @@ inline void make_known_defect(matrix::CaseResult& test) {
   attempt.facts.budgets = {{"outage vault.register", 15, 19, "s", false}};
 }
 
+// A repeat of one scenario in this environment for each downtime. The limit is 6 s.
+inline void add_repeats(matrix::MatrixResult& result, const std::string& environment,
+                        const std::vector<double>& downtimes) {
+  for (const double downtime : downtimes) {
+    matrix::CaseResult test = test_matrix(1).cases.front();
+    test.id = fmt::format("{}.{}.{}", environment, result.cases.size(), downtime);
+    test.values[0] = environment;
+    set_status(test, matrix::Status::kPassed);
+    matrix::Facts& facts = test.attempts[0].facts;
+    facts.budgets = {{"outage vault.register", 6, downtime, "s", true}};
+    facts.downtimes = {{"vault.register", downtime, true, 6, true, {{"detection", downtime}}, 0}};
+    result.cases.push_back(std::move(test));
+  }
+}
+
+inline matrix::MatrixResult test_tuning() {
+  matrix::MatrixResult result = test_matrix(0);
+  add_repeats(result, "one", {1.44, 1.58, 1.76, 1.93, 2.11, 2.13, 2.3});
+  add_repeats(result, "two", {3.43, 4.09, 4.14, 4.25, 4.74, 5.37, 5.75});
+  return result;
+}
+
 // One of each.
 inline matrix::MatrixResult test_mixed_matrix(int scenarios = 4) {
   matrix::MatrixResult result = test_matrix(scenarios);

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "matrix/measure/statistics.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
-#include "reports/gate/statistics.h"
 #include "reports/results/where.h"
 
 namespace chamber::results {
@@ -33,25 +33,61 @@ struct Compared {
   std::string why = {};  // of runs that did not pass: how many, and the latest reason
 };
 
-// A side is a release, or COMPONENT=VERSION.
-Result<RunSet> load_side(Database& database, Filter filter, const std::string& side) {
-  (side.find('=') == std::string::npos ? filter.release : filter.version) = side;
-  const Where where(filter);
+// The runs of one side. What tells the sides apart is removed from their setups, so that they can be compared.
+struct SideQuery {
+  Filter filter;
+  bool by_environment = false;
+  std::string assignment = {};  // that the variant must have
+
+  // Of a row that ends with kSetupColumns. None if it is not of this side.
+  [[nodiscard]] std::optional<std::string> setup(Row row) const {
+    if (by_environment) row[row.size() - 5] = "";
+    if (assignment.empty()) return setup_in(row);
+    std::string rest = ", " + *row.back();
+    const std::size_t at = (rest + ", ").find(fmt::format(", {}, ", assignment));
+    if (at == std::string::npos) return std::nullopt;
+    row.back() = rest.erase(at, assignment.size() + 2).erase(0, 2);
+    return setup_in(row);
+  }
+};
+
+Result<RunSet> load_runs(Database& database, const SideQuery& side) {
+  const Where where(side.filter);
   RunSet runs;
   const auto rows = CHAMBER_TRY(database.run(
       fmt::format("SELECT r.scenario, r.status, r.why, r.versions{} FROM chamber_runs AS r{} ORDER BY r.started",
                   kSetupColumns, where.text()),
       where.values()));
-  if (rows.empty()) {
-    return fail(ErrorKind::kInput, "no run of '{}' is stored; use a release, or a version such as vault=1.21.0", side);
-  }
   std::set<std::string> seen;
   for (const Row& row : rows) {
-    runs.ends[{*row[0], setup_in(row)}].push_back({*row[1], *row[2]});
+    const std::optional<std::string> setup = side.setup(row);
+    if (!setup) continue;
+    runs.ends[{*row[0], *setup}].push_back({*row[1], *row[2]});
     if (seen.insert(*row[3]).second) add_versions(runs.versions, *row[3]);
   }
-  runs.figures = CHAMBER_TRY(figures_where(database, where));
+  if (runs.ends.empty()) return runs;
+  runs.figures = CHAMBER_TRY(figures_where(database, where, [&](const Row& row) { return side.setup(row); }));
   return runs;
+}
+
+// A name is a release, or else an environment. NAME=VALUE is a version, or else a varied value.
+Result<RunSet> load_side(Database& database, const Filter& filter, const std::string& side) {
+  SideQuery first{filter};
+  SideQuery second{filter};
+  if (side.find('=') == std::string::npos) {
+    first.filter.release = second.filter.environment = side;
+    second.by_environment = true;
+  } else {
+    first.filter.version = second.assignment = side;
+  }
+  for (const SideQuery* const query : {&first, &second}) {
+    RunSet runs = CHAMBER_TRY(load_runs(database, *query));
+    if (!runs.ends.empty()) return runs;
+  }
+  return fail(ErrorKind::kInput,
+              "no run of '{}' is stored; use a release, an environment, a version such as vault=1.21.0, or a varied "
+              "value such as stack.postgres.ttl=20s",
+              side);
 }
 
 // 100 for each run with this status and 0 for each other, so that the mean is a percentage.
@@ -89,16 +125,21 @@ std::string failures_text(const std::vector<RunEnd>& ends, const std::string& st
 
 // One entry for each scenario and each status other than "passed" that either side has: "failed runs".
 std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after) {
+  const PairedSetups paired(before.figures, after.figures);
+  const auto shared = [&](const ScenarioAndSetup& own) {
+    return ScenarioAndSetup(own.first, paired.name(own.first, own.second));
+  };
   std::set<std::pair<ScenarioAndSetup, std::string>> kinds;
   for (const RunSet* const side : {&before, &after}) {
     for (const auto& [scenario, ends] : side->ends) {
       for (const RunEnd& end : ends) {
-        if (end.status != to_string(matrix::Status::kPassed)) kinds.emplace(scenario, end.status);
+        if (end.status != to_string(matrix::Status::kPassed)) kinds.emplace(shared(scenario), end.status);
       }
     }
   }
-  const auto ends_of = [](const RunSet& side, const ScenarioAndSetup& scenario) {
-    const auto found = side.ends.find(scenario);
+  const auto ends_of = [&](const RunSet& side, const ScenarioAndSetup& scenario) {
+    const auto found = std::ranges::find_if(
+        side.ends, [&](const auto& one) { return one.first.first == scenario.first && shared(one.first) == scenario; });
     return found == side.ends.end() ? std::vector<RunEnd>() : found->second;
   };
   std::vector<Compared> all;
@@ -130,6 +171,10 @@ json value_of_side(double value, std::size_t runs) {
   return runs == 0 ? json(nullptr) : json(rounded(value));
 }
 
+json interval_json(const std::optional<Interval>& interval) {
+  return interval ? json::array({rounded(interval->least), rounded(interval->most)}) : json(nullptr);
+}
+
 std::string summary_of(const std::vector<Compared>& all) {
   std::map<Change, std::size_t> counts;
   std::vector<Difference> figures;
@@ -138,6 +183,7 @@ std::string summary_of(const std::vector<Compared>& all) {
     figures.push_back(one.difference);
   }
   std::string text = fmt::format("{} of {} worse", counts[Change::kWorse], plural(all.size(), "figure"));
+  if (counts[Change::kUndecided] > 0) text += fmt::format("; {} undecided", counts[Change::kUndecided]);
   if (counts[Change::kTooFewRuns] > 0) text += fmt::format("; {} with too few runs", counts[Change::kTooFewRuns]);
   if (const std::size_t missing = missing_runs(figures); missing > 0) {
     text += fmt::format(" ({} missing)", plural(missing, "run"));
@@ -182,12 +228,17 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
   std::vector<Compared> all = compare_runs(earlier, later);
   std::stable_partition(all.begin(), all.end(),
                         [](const Compared& one) { return one.difference.change == Change::kWorse; });
-  Answer answer{
-      {"scenario", "setup", "figure", "unit", "before", "after", "change", "runs before", "runs after", "why"}, {}};
+  Answer answer{{"scenario", "setup", "figure", "unit", "before", "after", "change", "difference", "interval",
+                 "range before", "range after", "runs before", "runs after", "runs needed", "why"},
+                {}};
   for (const auto& [one, why] : all) {
+    const SampleComparison compared = one.comparison.value_or(SampleComparison());
     answer.rows.push_back({one.scenario, one.setup, one.name, one.unit, value_of_side(one.before, one.runs_before),
-                           value_of_side(one.after, one.runs_after), to_string(one.change), one.runs_before,
-                           one.runs_after, why});
+                           value_of_side(one.after, one.runs_after), to_string(one.change),
+                           one.comparison ? json(rounded(compared.difference)) : json(),
+                           interval_json(compared.interval), interval_json(one.range_before),
+                           interval_json(one.range_after), one.runs_before, one.runs_after,
+                           compared.runs_needed ? json(*compared.runs_needed) : json(), why});
   }
   answer.remark = summary_of(all);
   if (const std::string changes = version_changes(earlier.versions, later.versions); !changes.empty()) {
@@ -205,7 +256,7 @@ Result<Answer> Store::trend(const Filter& filter) const {
   if (rows.empty())
     return fail(ErrorKind::kInput, "no run of '{}' is stored; see `chamber results list`", filter.scenario);
   const std::vector<Period> periods = periods_of(rows);
-  Answer answer{{"since", "release", "changed", "setup", "figure", "unit", "median", "runs", "change"}, {}};
+  Answer answer{{"since", "release", "changed", "setup", "figure", "unit", "median", "range", "runs", "change"}, {}};
   for (std::size_t i = 0; i < periods.size(); ++i) {
     const Period& period = periods[i];
     // The first period has no predecessor. Compared with itself it gives its own medians and runs.
@@ -213,8 +264,8 @@ Result<Answer> Store::trend(const Filter& filter) const {
     for (const Compared& compared : compare_runs(previous, period.runs)) {
       const Difference& one = compared.difference;
       answer.rows.push_back({period.since, period.release, version_changes(previous.versions, period.runs.versions),
-                             one.setup, one.name, one.unit, value_of_side(one.after, one.runs_after), one.runs_after,
-                             i == 0 ? "" : to_string(one.change)});
+                             one.setup, one.name, one.unit, value_of_side(one.after, one.runs_after),
+                             interval_json(one.range_after), one.runs_after, i == 0 ? "" : to_string(one.change)});
     }
   }
   return answer;

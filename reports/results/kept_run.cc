@@ -6,6 +6,7 @@
 
 #include "harness/document/timestamp.h"
 #include "matrix/digest.h"
+#include "matrix/measure/variant.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/versions.h"
 
@@ -64,6 +65,7 @@ std::vector<KeptRun> runs_of_matrix(const matrix::MatrixResult& result, const st
       run.case_id = digest_of({result.digest, test.id, test.attempts.front().started});
       run.environment = value_of(result, test, "environment");
       run.configuration = value_of(result, test, "configuration");
+      run.variant = test.variant;
       run.phase = value_of(result, test, "phase");
       run.substrate = value_of(result, test, "substrate");
       runs.push_back(std::move(run));
@@ -99,6 +101,7 @@ Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file
     const std::string family = run.at("scenario").value("family", "");
     const std::string name = run.at("scenario").value("name", "");
     KeptRun kept = run_of(attempt, family.empty() ? name : family + "/" + name, folder, release);
+    kept.variant = matrix::variant_of_command(kept.command);
     kept.substrate = run.value("substrate", "");
     return with_times_in_utc({std::move(kept)}, file);
   }

@@ -30,6 +30,7 @@ struct KeptRun {
   std::string folder = {};
   std::vector<Measured> figures = {};
   std::vector<std::optional<double>> budgets = {};  // of each figure
+  std::string variant = {};                         // see matrix/measure/variant.h
 };
 
 // The id under which a run that came to a verdict is stored.

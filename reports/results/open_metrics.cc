@@ -4,7 +4,7 @@
 namespace chamber::results {
 namespace {
 
-std::string label(const std::string& name, const std::string& value) {
+std::string metric_label(const std::string& name, const std::string& value) {
   std::string text = name + "=\"";
   for (const char c : value) {
     if (c == '\n') {
@@ -30,7 +30,8 @@ Result<std::string> Store::open_metrics(const Filter& filter) const {
       "SELECT l.scenario, l.environment, l.substrate, l.status FROM " + last + " WHERE l.place = 1 ORDER BY 1, 2, 3",
       where.values()));
   const auto labels = [](const Row& row) {
-    return label("scenario", *row[0]) + "," + label("environment", *row[1]) + "," + label("substrate", *row[2]);
+    return metric_label("scenario", *row[0]) + "," + metric_label("environment", *row[1]) + "," +
+           metric_label("substrate", *row[2]);
   };
   std::string text =
       "# TYPE chamber_run_passed gauge\n# HELP chamber_run_passed Whether the last run of a scenario passed.\n";
@@ -43,8 +44,8 @@ Result<std::string> Store::open_metrics(const Filter& filter) const {
                                  where.values()));
   text += "# TYPE chamber_figure gauge\n# HELP chamber_figure What was measured in the last run of a scenario.\n";
   for (const Row& row : figures) {
-    text += fmt::format("chamber_figure{{{},{},{}}} {}\n", labels(row), label("figure", *row[3]),
-                        label("unit", *row[4]), *row[5]);
+    text += fmt::format("chamber_figure{{{},{},{}}} {}\n", labels(row), metric_label("figure", *row[3]),
+                        metric_label("unit", *row[4]), *row[5]);
   }
   return text + "# EOF\n";
 }

@@ -65,14 +65,15 @@ class Scale {
   double top_ = 0;
 };
 
-std::string chart(const Points& all, const PageContent& content, const std::string& first, const std::string& last) {
+std::string chart(const std::string& name, const Points& all, const PageContent& content, const std::string& first,
+                  const std::string& last) {
   const std::vector<Store::Point> points = thinned(all);
   const Scale scale(points, first, last);
   const Store::Point& newest = points.back();
   std::string out = fmt::format(
       "<figure class=\"trend\"><h4>{}</h4><svg viewBox=\"0 0 {} {}\" role=\"img\" "
       "preserveAspectRatio=\"none\"><title>{}: {}, at most {}</title>",
-      escape_markup(newest.figure), kWidth, kHeight, escape_markup(newest.figure),
+      escape_markup(name), kWidth, kHeight, escape_markup(name),
       escape_markup(quantity_text(newest.value, newest.unit)), escape_markup(quantity_text(scale.top(), newest.unit)));
   const std::size_t older = content.marks.size() - std::min(content.marks.size(), kMostMarks);
   for (std::size_t i = older; i < content.marks.size(); ++i) {
@@ -139,15 +140,30 @@ std::string releases(const PageContent& content) {
   return out + "</ul>\n";
 }
 
+// Versions that followed each other share a line. Those that still run side by side get one each.
+std::string charts_of_figure(const Points& points, const PageContent& content, const std::string& first,
+                             const std::string& last) {
+  const bool side_by_side = points.size() > 1 && points[points.size() - 2]->day == points.back()->day;
+  std::map<std::string, Points> lines;
+  for (const Store::Point* const point : points) lines[side_by_side ? point->versions : ""].push_back(point);
+  std::string out;
+  for (const auto& [versions, line] : lines) {
+    std::string name = line.front()->figure;
+    for (const auto& [component, version] : versions_in(versions)) name += fmt::format(", {} {}", component, version);
+    out += chart(name, line, content, first, last);
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string render_page(const PageContent& content) {
-  std::map<std::string, std::map<std::string, Points>> scenarios;
+  std::map<std::string, std::map<std::string, std::map<std::string, Points>>> scenarios;  // by setup and figure
   std::string first = "9999";
   std::string last;
   std::size_t runs = 0;
   for (const Store::Point& point : content.points) {
-    scenarios[point.scenario][point.figure].push_back(&point);
+    scenarios[point.scenario][point.setup][point.figure].push_back(&point);
     first = std::min(first, point.day);
     last = std::max(last, point.day);
     if (point.figure == "bring-up") runs += point.runs;
@@ -170,11 +186,14 @@ std::string render_page(const PageContent& content) {
       "<h2 id=\"scenarios\" tabindex=\"-1\">Scenarios</h2>\n<input id=\"find\" class=\"find\" type=\"search\" "
       "placeholder=\"Find a scenario\" aria-label=\"Find a scenario\" hidden>\n<p id=\"shown\" class=\"soft small\" "
       "role=\"status\"></p>\n";
-  for (const auto& [scenario, figures] : scenarios) {
-    page.body +=
-        fmt::format("<section data-name=\"{0}\"><h3>{0}</h3>\n<div class=\"trends\">\n", escape_markup(scenario));
-    for (const auto& [figure, points] : figures) page.body += chart(points, content, first, last);
-    page.body += "</div></section>\n";
+  for (const auto& [scenario, setups] : scenarios) {
+    page.body += fmt::format("<section data-name=\"{0}\"><h3>{0}</h3>\n", escape_markup(scenario));
+    for (const auto& [setup, figures] : setups) {
+      page.body += fmt::format("<p class=\"soft small\">{}</p>\n<div class=\"trends\">\n", escape_markup(setup));
+      for (const auto& [figure, points] : figures) page.body += charts_of_figure(points, content, first, last);
+      page.body += "</div>\n";
+    }
+    page.body += "</section>\n";
   }
   return html::page(page);
 }

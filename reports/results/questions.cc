@@ -3,9 +3,9 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/base/utf8.h"
+#include "matrix/measure/statistics.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
-#include "reports/gate/statistics.h"
 #include "reports/results/where.h"
 
 namespace chamber::results {
@@ -17,6 +17,7 @@ constexpr std::size_t kId = 8;  // digits of an id that people are shown
 
 std::string text_of(const json& value) {
   if (value.is_string()) return escape_terminal(value.get<std::string>());
+  if (value.is_array()) return text_of(value.front()) + " to " + text_of(value.back());
   if (value.is_number_float()) return fmt::format("{:.3g}", value.get<double>());
   return value.is_null() ? "" : value.dump();
 }
@@ -80,14 +81,14 @@ Result<Answer> Store::show(const std::string& run) const {
   const auto found =
       CHAMBER_TRY(database_->run("SELECT id, scenario, status, why, started, environment, configuration, phase, "
                                  "substrate, release_name, versions, "
-                                 "command, folder FROM chamber_runs WHERE id LIKE $1 OR folder = $2 LIMIT 2",
+                                 "command, folder, variant FROM chamber_runs WHERE id LIKE $1 OR folder = $2 LIMIT 2",
                                  {run + "%", run}));
   if (found.size() != 1) {
     return fail(ErrorKind::kInput, "{} run matches '{}'; see `chamber results list`",
                 found.empty() ? "no" : "more than one", run);
   }
   constexpr std::array kNames = {"run",   "scenario",  "status",  "why",      "started", "environment", "configuration",
-                                 "phase", "substrate", "release", "versions", "command", "folder"};
+                                 "phase", "substrate", "release", "versions", "command", "folder",      "variant"};
   Answer answer{{"what", "value", "budget"}, {}};
   for (std::size_t i = 0; i < kNames.size(); ++i) {
     const std::string& value = found.front()[i].value();

@@ -45,22 +45,22 @@ Result<std::size_t> Store::add(const std::vector<KeptRun>& runs) {
   for (const KeptRun& run : runs) {
     bool is_new = false;
     CHAMBER_CHECK(database_->transaction([&]() -> Result<void> {
-      const auto made = CHAMBER_TRY(
-          database_->run("INSERT INTO chamber_runs VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, "
-                         "$14, $15, $16, $17) "
-                         "ON CONFLICT (id) DO NOTHING RETURNING id",
-                         {run.id, run.case_id, std::to_string(run.attempt), run.scenario, run.environment,
-                          run.configuration, run.phase, run.substrate, run.started, run.status, run.why, run.release,
-                          run.versions, number(run.bring_up_s), number(run.load_s), run.command, run.folder}));
+      const auto made = CHAMBER_TRY(database_->run(
+          "INSERT INTO chamber_runs VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, "
+          "$14, $15, $16, $17, $18) "
+          "ON CONFLICT (id) DO NOTHING RETURNING id",
+          {run.id, run.case_id, std::to_string(run.attempt), run.scenario, run.environment, run.configuration,
+           run.phase, run.substrate, run.started, run.status, run.why, run.release, run.versions,
+           number(run.bring_up_s), number(run.load_s), run.command, run.folder, run.variant}));
       is_new = !made.empty();
       if (is_new) return add_figures(*database_, run);
       // A matrix knows more of a run than its own folder does.
       if (run.environment.empty()) return {};
-      CHAMBER_TRY(database_->run(
-          "UPDATE chamber_runs SET case_id = $2, attempt = $3, environment = $4, configuration = $5, phase = $6 WHERE "
-          "id = "
-          "$1 AND environment = ''",
-          {run.id, run.case_id, std::to_string(run.attempt), run.environment, run.configuration, run.phase}));
+      CHAMBER_TRY(
+          database_->run("UPDATE chamber_runs SET case_id = $2, attempt = $3, environment = $4, configuration = $5, "
+                         "phase = $6, variant = $7 WHERE id = $1 AND environment = ''",
+                         {run.id, run.case_id, std::to_string(run.attempt), run.environment, run.configuration,
+                          run.phase, run.variant}));
       return {};
     }));
     added += is_new ? 1 : 0;
@@ -68,17 +68,37 @@ Result<std::size_t> Store::add(const std::vector<KeptRun>& runs) {
   return added;
 }
 
+Result<Store::Labelled> Store::label(const std::vector<KeptRun>& runs) {
+  Labelled labelled;
+  CHAMBER_CHECK(database_->transaction([&]() -> Result<void> {
+    labelled = {};
+    for (const KeptRun& run : runs) {
+      if (run.release.empty()) continue;
+      const std::vector<Value> values{run.release, run.id};
+      const auto changed = CHAMBER_TRY(database_->run(
+          "UPDATE chamber_runs SET release_name = $1 WHERE id = $2 AND release_name = '' RETURNING id", values));
+      labelled.runs += changed.size();
+      const auto others = CHAMBER_TRY(
+          database_->run("SELECT release_name FROM chamber_runs WHERE release_name <> $1 AND id = $2", values));
+      for (const Row& row : others) labelled.other_releases.insert(*row[0]);
+    }
+    return {};
+  }));
+  return labelled;
+}
+
 Result<std::vector<Store::Point>> Store::points(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(
-      "SELECT r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) AS day, AVG(f.value), MIN(f.budget), COUNT(*)" +
-          where.from_figures() + " GROUP BY r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10) ORDER BY 1, 2, 3, 4",
+      fmt::format("SELECT r.scenario, f.name, f.unit, SUBSTR(r.started, 1, 10), AVG(f.value), MIN(f.budget), COUNT(*), "
+                  "r.versions{0}{1} GROUP BY 1, 2, 3, 4, r.versions{0} ORDER BY 1, 2, 3, 4, MIN(r.started)",
+                  kSetupColumns, where.from_figures()),
       where.values()));
   std::vector<Point> points;
   for (const Row& row : rows) {
     points.push_back({*row[0], *row[1], *row[2], *row[3], std::stod(*row[4]),
                       row[5] ? std::optional(std::stod(*row[5])) : std::nullopt,
-                      static_cast<std::size_t>(std::stoull(*row[6]))});
+                      static_cast<std::size_t>(std::stoull(*row[6])), setup_in(row), *row[7]});
   }
   return points;
 }

@@ -43,11 +43,17 @@ class Store {
 
   // In one transaction for each run; how many were new. Other writers may do the same at once.
   Result<std::size_t> add(const std::vector<KeptRun>& runs);
+  // Gives stored runs their `release` if they have none yet. One that has another keeps it: it may be in a baseline.
+  struct Labelled {
+    std::size_t runs = 0;
+    std::set<std::string> other_releases;
+  };
+  Result<Labelled> label(const std::vector<KeptRun>& runs);
 
   [[nodiscard]] Result<Answer> list(const Filter& filter, int last) const;
   // By the beginning of its id, or its folder.
   [[nodiscard]] Result<Answer> show(const std::string& run) const;
-  // Each side is a release, or COMPONENT=VERSION.
+  // Each side is a release, an environment, COMPONENT=VERSION or a varied PATH=VALUE.
   [[nodiscard]] Result<Answer> compare(const std::string& before, const std::string& after, const Filter& filter) const;
   // Of one scenario: each figure from one change of release or versions to the next.
   [[nodiscard]] Result<Answer> trend(const Filter& filter) const;
@@ -69,6 +75,8 @@ class Store {
     double value = 0;
     std::optional<double> budget;
     std::size_t runs = 0;
+    std::string setup = {};
+    std::string versions = {};
   };
   struct Mark {
     std::string day;

@@ -256,5 +256,43 @@ TEST_F(ResultStore, TimesAreStoredInUtc) {
   EXPECT_FALSE(runs_of(to_json(result), "result.json", ""));
 }
 
+TEST_F(ResultStore, SettingsAreComparedAndNeverAveraged) {
+  for (const std::string path : {"", "stack.vault.x="}) {
+    fs::remove_all(folder_);
+    matrix::MatrixResult result = test_tuning();
+    for (matrix::CaseResult& test : result.cases) {
+      if (!path.empty()) test.variant = "duration=9s, " + path + std::exchange(test.values[0], "as-written");
+    }
+    Store kept = store();
+    ASSERT_TRUE(kept.add(runs_of(to_json(result), "result.json", "").value()));
+    const json row = json_of(kept.compare(path + "one", path + "two", {}).value()).at(0);
+    EXPECT_EQ(row["change"], "worse");
+    EXPECT_EQ(row["range before"], json({1.44, 2.3}));
+    EXPECT_EQ(row["interval"].size(), 2U);
+    EXPECT_THAT(table_of(kept.trend({.scenario = "scenario-0"}).value()), HasSubstr("3.43 to 5.75"));
+    EXPECT_THAT(render_page({kept.points({}).value(), {}, {}}),
+                testing::AllOf(HasSubstr("now 1.89 s"), HasSubstr("now 4.54 s")));
+  }
+}
+
+TEST_F(ResultStore, TheOnlyVariantsOfTwoReleasesAreCompared) {
+  KeptRun later = run("b", "v2", 2);
+  later.variant = "a=2";
+  ASSERT_TRUE(store().add({run("a", "v1", 1), later}));
+  const json rows = json_of(store().compare("v1", "v2", {}).value());
+  ASSERT_EQ(rows.size(), 1U);
+  EXPECT_EQ(rows[0]["setup"], "complete with no overrides → a=2");
+}
+
+TEST_F(ResultStore, AStoredRunGetsItsFirstReleaseAndKeepsIt) {
+  Store kept = store();
+  KeptRun unlabelled = run("a", "v1", 1);
+  unlabelled.release.clear();
+  ASSERT_TRUE(kept.add({unlabelled}));
+  EXPECT_EQ(kept.label({run("a", "v1", 1)}).value().runs, 1U);
+  EXPECT_THAT(kept.label({run("a", "v2", 1)}).value().other_releases, testing::ElementsAre("v1"));
+  EXPECT_EQ(kept.list({.release = "v1"}, 10).value().rows.size(), 1U);
+}
+
 }  // namespace
 }  // namespace chamber::results

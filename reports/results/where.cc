@@ -44,19 +44,21 @@ double rounded(double value) {
   return std::round(value * kThousand) / kThousand;
 }
 
-Result<std::vector<Measured>> figures_where(Database& database, const Where& where) {
+Result<std::vector<Measured>> figures_where(Database& database, const Where& where, const SetupOfRow& setup) {
   const auto rows = CHAMBER_TRY(
       database.run("SELECT r.scenario, f.name, f.unit, f.value, r.versions" + (kSetupColumns + where.from_figures()),
                    where.values()));
   std::vector<Measured> figures;
-  for (const Row& row : rows)
-    figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3]), setup_in(row), *row[4]});
+  for (const Row& row : rows) {
+    if (const auto name = setup(row))
+      figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3]), *name, *row[4]});
+  }
   return figures;
 }
 
 std::string setup_in(const Row& row) {
-  const std::size_t first = row.size() - 4;
-  return setup_of(*row[first], *row[first + 1], *row[first + 2], *row[first + 3]);
+  const std::size_t first = row.size() - 5;
+  return setup_of(*row[first], *row[first + 1], *row[first + 2], *row[first + 3], *row[first + 4]);
 }
 
 void add_versions(VersionSets& versions, const std::string& column) {

@@ -28,13 +28,17 @@ class Where {
 // To three decimals, as every answer has its numbers.
 [[nodiscard]] double rounded(double value);
 
-[[nodiscard]] Result<std::vector<Measured>> figures_where(Database& database, const Where& where);
 // Adds those in one run's column `versions`.
 void add_versions(VersionSets& versions, const std::string& column);
 [[nodiscard]] Result<VersionSets> versions_where(Database& database, const Where& where);
 
 // The last columns of a query, and the setup_of() that they make.
-inline constexpr const char* kSetupColumns = ", r.environment, r.configuration, r.substrate, r.phase";
+inline constexpr const char* kSetupColumns = ", r.environment, r.configuration, r.substrate, r.phase, r.variant";
 [[nodiscard]] std::string setup_in(const Row& row);
+
+// A row for which `setup` returns none is skipped.
+using SetupOfRow = std::function<std::optional<std::string>(const Row&)>;
+[[nodiscard]] Result<std::vector<Measured>> figures_where(Database& database, const Where& where,
+                                                          const SetupOfRow& setup = setup_in);
 
 }  // namespace chamber::results

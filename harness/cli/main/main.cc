@@ -54,6 +54,7 @@ int check(const CLI::App& app, Arguments& a) {
 
 int dispatch_matrix(const CLI::App& matrix, Arguments& a) {
   a.matrix.common = a.common;
+  if (matrix.get_name() == "measure") return measure_command(a.matrix);
   const CLI::App* const command = matrix.get_subcommands().front();
   if (command->get_name() == "merge") return matrix_merge_command(a.matrix);
   if (command->count("--retries") > 0) a.matrix.retries = a.retries;
@@ -85,8 +86,8 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
 
 // The other commands must work while a service's file has a mistake: they clean up, or read what is stored.
 bool reads_services(const std::string& command) {
-  const std::array commands{"run",    "chaos",   "up",   "matrix",   "selftest", "render",
-                            "doctor", "servers", "list", "describe", "new",      "change"};
+  const std::array commands{"run",     "chaos", "up",       "matrix", "selftest", "render", "doctor",
+                            "servers", "list",  "describe", "new",    "change",   "measure"};
   return std::ranges::find(commands, command) != commands.end();
 }
 
@@ -135,7 +136,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return a.attach.file.empty() ? reap_command(a.common) : reap_attached_command(a.common, a.attach.file);
   if (name == "attach")
     return attach_command(a.attach, app.get_subcommand("attach")->get_subcommands().front()->get_name());
-  if (name == "matrix") return dispatch_matrix(*app.get_subcommand("matrix"), a);
+  if (name == "matrix" || name == "measure") return dispatch_matrix(*app.get_subcommand(name), a);
   if (name == "results") {
     a.results.common = a.common;
     return results_command(a.results, app.get_subcommand("results")->get_subcommands().front()->get_name());

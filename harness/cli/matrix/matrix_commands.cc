@@ -31,6 +31,8 @@
 #include "matrix/plan/scenario_digest.h"
 #include "matrix/run/run.h"
 #include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/matrix/downtime_report.h"
 #include "reports/matrix/matrix_report.h"
 #include "scenarios/language/project.h"
 #include "scenarios/words/words.h"
@@ -182,6 +184,7 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
     std::fputs(render_matrix_json(result).c_str(), stdout);
     return {};
   }
+  std::fputs(downtime_for_terminal(result).c_str(), stdout);
   for (const matrix::LeftOut& group : result.left_out) {
     std::fputs(fmt::format("{:13} {}\n", "left out", escape_terminal(group.text())).c_str(), stdout);
   }
@@ -191,6 +194,8 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
   for (const std::vector<std::string>& notes : {case_notices(result.cases), result.notes}) {
     for (const std::string& note : notes) std::fputs(fmt::format("! {}\n", escape_terminal(note)).c_str(), stdout);
   }
+  if (result.exit_code() == 0 && result.count(matrix::Status::kFailed) > 0)
+    std::puts("The failed runs only missed a limit, so the measurement is complete.");
   std::fputs(fmt::format("{}: {}\nreport: {}\n", result.matrix, cases_text(result), (folder / kMatrixHtmlFile).string())
                  .c_str(),
              stdout);
@@ -214,8 +219,7 @@ Result<void> require_same_plan(const fs::path& folder, const matrix::Plan& now) 
               folder.string(), matrix::difference(before, now), kPlanFile);
 }
 
-Result<int> run(const MatrixOptions& options) {
-  const matrix::Plan made = CHAMBER_TRY(plan_of(options));
+Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {
   const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
@@ -237,6 +241,8 @@ Result<int> run(const MatrixOptions& options) {
                              .cannot = {}};
   running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
   if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  // Cells that share the CPUs would measure each other.
+  if (made.is_measurement && options.jobs == "auto") running.jobs = 1;
   if (attaches_to_platform(made)) running.jobs = 1;
   if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
   Targets targets;
@@ -255,6 +261,35 @@ Result<int> run(const MatrixOptions& options) {
   if (result.interrupted)
     std::fputs(fmt::format("interrupted; --out {} --resume goes on\n", out.string()).c_str(), stderr);
   return result.exit_code();
+}
+
+Result<int> run_measurement(const MatrixOptions& options) {
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  const matrix::Plan made =
+      CHAMBER_TRY(matrix::plan_measurement(options.measure, catalogue, language::standard_vocabulary()));
+  const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
+  if (attaches_to_platform(made))
+    return fail(ErrorKind::kInput, "measure needs cells; use --on local, kind or a platform file");
+  if (shard.of > options.measure.times) {
+    return fail(ErrorKind::kInput, "--shard is {}, but each shard runs whole rounds; use at most {} shards",
+                options.shard, options.measure.times);
+  }
+  if (options.plan_only) {
+    fmt::print("{}", options.common.json ? matrix::to_json(made).dump(2) + "\n" : matrix::plan_table(made));
+    return 0;
+  }
+  Targets targets;
+  for (const matrix::Case& test : made.cases) {
+    if (test.round == 1 && options.runner.empty()) CHAMBER_CHECK(can_carry(test, catalogue, options.common, targets));
+  }
+  const std::vector<std::size_t> mine = matrix::shard_cases(made, shard.shard, shard.of);
+  double expected_s = 0;
+  for (const std::size_t index : mine) expected_s += made.cases[index].estimate.seconds;
+  fmt::print(stderr, "{} of {}, about {} in all{}\n", plural(mine.size(), "run"),
+             plural(made.cases.size() / static_cast<std::size_t>(options.measure.times), "variant"),
+             seconds_text(expected_s),
+             options.measure.on == kLocal ? "" : ", or more if the servers have longer timeouts");
+  return run_cases(made, options);
 }
 
 Result<Duration> duration_of_option(const std::string& text, std::string_view option) {
@@ -337,7 +372,12 @@ int matrix_plan_command(const MatrixOptions& options) {
 }
 
 int matrix_run_command(const MatrixOptions& options) {
-  return finish(run(options));
+  const auto made = plan_of(options);
+  return made ? finish(run_cases(*made, options)) : report_error(made.error());
+}
+
+int measure_command(const MatrixOptions& options) {
+  return finish(run_measurement(options));
 }
 
 int matrix_job_command(const MatrixOptions& options) {

@@ -1,4 +1,4 @@
-// `chamber matrix plan|run|job|merge` and `chamber gate`.
+// `chamber matrix plan|run|job|merge`, `chamber measure` and `chamber gate`.
 #pragma once
 
 #include <filesystem>
@@ -9,6 +9,7 @@
 
 #include "harness/cli/commands.h"
 #include "matrix/job/manifest.h"
+#include "matrix/measure/measurement.h"
 #include "matrix/result.h"
 
 namespace chamber {
@@ -40,7 +41,10 @@ struct MatrixOptions {
   std::string runner;                     // run, for tests: a program in place of `chamber run`
   std::vector<std::filesystem::path> in;  // merge: folders of shards
   MatrixJobOptions job = {};
+  matrix::MeasureRequest measure = {};
+  bool plan_only = false;  // measure
 };
+int measure_command(const MatrixOptions& options);
 int matrix_plan_command(const MatrixOptions& options);
 int matrix_run_command(const MatrixOptions& options);
 int matrix_job_command(const MatrixOptions& options);

@@ -11,6 +11,7 @@
 #include "harness/document/parse.h"
 #include "harness/document/special_file.h"
 #include "harness/session/wire_format.h"
+#include "matrix/measure/variant.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/gate.h"
 #include "reports/matrix/matrix_report.h"
@@ -40,6 +41,7 @@ Result<GivenResult> single_run(const json& value, const std::string& name) {
   matrix::CaseResult test{.id = value.at("run").value("run", "run"),
                           .values = {"", "", value.at("run").value("substrate", ""), "complete",
                                      scenario.value("family", "") + "/" + scenario.value("name", "")}};
+  test.variant = matrix::variant_of_command(attempt.facts.command);
   test.attempts.push_back(std::move(attempt));
   test.status = matrix::status_of(test.attempts);
   matrix::MatrixResult result{.matrix = test.id, .about = "", .digest = ""};

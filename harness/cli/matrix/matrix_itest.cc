@@ -302,5 +302,44 @@ TEST_F(MatrixTest, BadInputIsToldBeforeAnythingRuns) {
   EXPECT_THAT(moon.err, HasSubstr("bad.yaml:3:22: \"moon\" is no environment"));
 }
 
+TEST_F(MatrixTest, AMeasurementIsShardedAndMergedLikeAMatrix) {
+  for (const std::string shard : {"1", "2"}) {
+    const Ended ran = chamber({"measure", "postgres-primary-killed", "--vary", "stack.postgres.ttl=20s,30s", "--times",
+                               "4", "--shard", shard + "/2", "--out", out() + shard, "--runner", null_runner(":")});
+    EXPECT_EQ(ran.code, 0) << ran.err;
+    EXPECT_THAT(ran.err, HasSubstr("4 runs of 2 variants, about "));
+  }
+  EXPECT_THAT(chamber({"matrix", "merge", out() + "1", out() + "2", "--out", out()}).out, HasSubstr("8 of 8 cases"));
+}
+
+TEST_F(MatrixTest, DataThatDoesNotFitIsRefusedBeforeAnythingStarts) {
+  const Ended refused =
+      chamber({"measure", "postgres-primary-killed", "--vary", "stack.postgres.size=0B,1024GiB", "--out", out()});
+  EXPECT_EQ(refused.code, 3);
+  EXPECT_THAT(refused.err, HasSubstr("the data needs about"));
+  EXPECT_FALSE(fs::exists(out()));
+}
+
+TEST_F(MatrixTest, AMeasurementFillsEachComponentAndReadsItBack) {
+  const fs::path dump = write("dump.sql", "CREATE TABLE \"it's\" AS SELECT generate_series(1, 100) AS t;\n");
+  const fs::path scenario = write("filled.yaml", R"(about: Filled data survives a restart.
+stack:
+  vault: {secrets: 20, mounts: 2, entities: 20, leases: 20}
+  postgres: {size: 1MiB}
+  objectstore: {objects: 20}
+load: [{workload: vault.register, rate: 20/s, timeout: 1s}]
+faults: [{at: 1s, do: kill, target: vault-0, for: 1s}]
+duration: 15s
+checks: [{linearizable: vault.register}]
+)");
+  const Ended ran =
+      chamber({"measure", scenario, "--times", "1", "--set", "stack.postgres.dump=" + dump.string(), "--out", out()});
+  EXPECT_EQ(ran.code, 0) << ran.out << ran.err;
+  EXPECT_THAT(ran.out,
+              testing::AllOf(HasSubstr("Downtime of vault.register"), HasSubstr("leases: 20), and a sample of 62 was"),
+                             HasSubstr("dump.sql), and a sample of 2 was"),
+                             HasSubstr("(objects: 20), and a sample of 20 was")));
+}
+
 }  // namespace
 }  // namespace chamber::test

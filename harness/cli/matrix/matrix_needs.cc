@@ -4,6 +4,7 @@
 
 #include "fixtures/servers/catalogue.h"
 #include "fixtures/substrates/attach/attach_file.h"
+#include "harness/session/client/fill_cell.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
@@ -33,14 +34,6 @@ Result<const Target*> target_of(const std::string& on, Targets& targets) {
   return &targets.at(on);
 }
 
-Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
-                       Targets& targets) {
-  const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
-  const Target& target = *CHAMBER_TRY(target_of(asked.on, targets));
-  CHAMBER_CHECK(target.require_possible(asked.plan));
-  return target.require_machine(CHAMBER_TRY(target.stack_for(asked.plan)), common.servers);
-}
-
 void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std::set<std::string>& servers) {
   for (const auto& versioned : stack.versions) {
     if (versioned.first != "kubernetes") servers.insert(stack.server(versioned.first));  // that one is a node image
@@ -56,6 +49,15 @@ void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std:
 }
 
 }  // namespace
+
+Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
+                       Targets& targets) {
+  const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
+  const Target& target = *CHAMBER_TRY(target_of(asked.on, targets));
+  CHAMBER_CHECK(admit_data(CHAMBER_TRY(language::cell_stack(asked.plan)), target, common.runs));
+  CHAMBER_CHECK(target.require_possible(asked.plan));
+  return target.require_machine(CHAMBER_TRY(target.stack_for(asked.plan)), common.servers);
+}
 
 std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
                                         const CommonOptions& common, Targets& targets) {

@@ -15,6 +15,10 @@ namespace chamber {
 // By the value of `--on`, so that each is parsed and rendered once.
 using Targets = std::map<std::string, Target>;
 
+// The error with which `chamber run` would refuse the case on this machine.
+Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
+                       Targets& targets);
+
 // Why `chamber run` would refuse the case on this machine, in one line; nothing when it would start.
 [[nodiscard]] std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
                                                       const CommonOptions& common, Targets& targets);

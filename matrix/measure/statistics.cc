@@ -1,4 +1,4 @@
-#include "reports/gate/statistics.h"
+#include "matrix/measure/statistics.h"
 
 #include <algorithm>
 #include <cmath>
@@ -38,6 +38,51 @@ double share_at_least(const std::vector<std::size_t>& ranks, std::size_t chosen,
   const std::vector<double>& all = ways[chosen];
   const auto from = all.begin() + static_cast<std::ptrdiff_t>(sum);
   return std::accumulate(from, all.end(), 0.0) / std::accumulate(all.begin(), all.end(), 0.0);
+}
+
+// The number of values of the Mann-Whitney U, from 0 on, that together are less likely than `chance`.
+std::size_t critical_pairs(std::size_t n, std::size_t m, double chance) {
+  if (n + m > kExactUpTo) {
+    double z = 0;
+    while (std::erfc(z / std::sqrt(2.0)) / 2 >= chance) z += 0.01;
+    const auto pairs = static_cast<double>(n * m);
+    return static_cast<std::size_t>(
+        std::max(0.0, pairs / 2 - z * std::sqrt(pairs * static_cast<double>(n + m + 1) / 12)));
+  }
+  // The coefficients of the Gaussian binomial count the orders that give each U.
+  std::vector<double> ways(n * m + 1, 0);
+  ways[0] = 1;
+  for (std::size_t i = 1; i <= m; ++i) {
+    for (std::size_t u = n * m; u >= n + i; --u) ways[u] -= ways[u - n - i];
+    for (std::size_t u = i; u <= n * m; ++u) ways[u] += ways[u - i];
+  }
+  std::partial_sum(ways.begin(), ways.end(), ways.begin());
+  return static_cast<std::size_t>(std::ranges::lower_bound(ways, chance * ways.back()) - ways.begin());
+}
+
+// The k-th smallest of all differences between two sorted samples, from 1. It bisects, to avoid listing all pairs.
+double kth_difference(const std::vector<double>& before, const std::vector<double>& after, std::size_t k) {
+  double low = after.front() - before.back();
+  double high = after.back() - before.front();
+  while (low < high) {
+    const double middle = std::min(std::midpoint(low, high), std::nextafter(high, low));
+    std::size_t count = 0;
+    std::size_t j = 0;
+    double below = low;  // the differences next to the middle
+    double above = high;
+    for (const double one : before) {
+      while (j < after.size() && after[j] - one <= middle) ++j;
+      count += j;
+      if (j > 0) below = std::max(below, after[j - 1] - one);
+      if (j < after.size()) above = std::min(above, after[j] - one);
+    }
+    if (count >= k) {
+      high = below;
+    } else {
+      low = above;
+    }
+  }
+  return low;
 }
 
 }  // namespace
@@ -88,6 +133,33 @@ Interval share_interval(std::size_t some, std::size_t all) {
   const double half = kZ * std::sqrt(share * (1 - share) / n + kZ * kZ / (4 * n * n));
   const double scale = 1 + kZ * kZ / n;
   return {std::max(0.0, (middle - half) / scale), std::min(1.0, (middle + half) / scale)};
+}
+
+std::optional<Interval> median_interval(std::vector<double> values) {
+  constexpr double kTail = 0.025;
+  std::ranges::sort(values);
+  const std::size_t n = values.size();
+  // The number of values below the true median is binomial.
+  double log_term = -static_cast<double>(n) * std::log(2.0);
+  double tail = std::exp(log_term);
+  std::size_t k = 0;
+  for (; tail <= kTail; ++k) {
+    log_term += std::log(static_cast<double>(n - k) / static_cast<double>(k + 1));
+    tail += std::exp(log_term);
+  }
+  if (k == 0) return std::nullopt;
+  return Interval{values[k - 1], values[n - k]};
+}
+
+ShiftEstimate estimate_shift(std::vector<double> before, std::vector<double> after, double chance) {
+  std::ranges::sort(before);
+  std::ranges::sort(after);
+  const std::size_t pairs = before.size() * after.size();
+  const auto kth = [&](std::size_t k) { return kth_difference(before, after, k); };
+  ShiftEstimate shift{std::midpoint(kth((pairs + 1) / 2), kth(pairs / 2 + 1)), std::nullopt};
+  if (const std::size_t k = critical_pairs(before.size(), after.size(), chance); k > 0)
+    shift.interval = Interval{kth(k), kth(pairs + 1 - k)};
+  return shift;
 }
 
 }  // namespace chamber

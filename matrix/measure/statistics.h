@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 namespace chamber {
@@ -22,5 +23,16 @@ struct Interval {
   double most = 1;
 };
 [[nodiscard]] Interval share_interval(std::size_t some, std::size_t all);
+
+// The 95 % confidence interval of the median, from order statistics. None with fewer than six values.
+[[nodiscard]] std::optional<Interval> median_interval(std::vector<double> values);
+
+// How much higher `after` is: the median of the differences of all pairs (J. Hodges and E. Lehmann, 1963).
+struct ShiftEstimate {
+  double value = 0;
+  std::optional<Interval> interval;  // what the rank-sum test does not reject; none with too few values
+};
+// Neither side may be empty. `chance` applies to each end of the interval.
+[[nodiscard]] ShiftEstimate estimate_shift(std::vector<double> before, std::vector<double> after, double chance);
 
 }  // namespace chamber

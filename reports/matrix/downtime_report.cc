@@ -1,0 +1,207 @@
+#include "reports/matrix/downtime_report.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "harness/base/utf8.h"
+#include "reports/format/escape.h"
+#include "reports/format/figures.h"
+#include "reports/gate/regression.h"
+
+namespace chamber {
+namespace {
+
+using matrix::DowntimeSummary;
+using matrix::VariantSummary;
+
+constexpr std::size_t kMostDowntimeRows = 30;
+constexpr const char* kDotLegend = "o a run, 2 to 9 or # several, ? inconclusive, > never ended, | the limit";
+
+std::string variant_name(const VariantSummary& variant) {
+  return variant.label.empty() ? "all runs" : variant.label;
+}
+
+std::string padded_cell(const std::string& text, std::size_t width) {
+  return text + std::string(width - std::min(width, utf8::length(text)), ' ');
+}
+
+std::string runs_cell(const VariantSummary& variant) {
+  std::vector<std::string> notes;
+  if (variant.inconclusive > 0) notes.push_back(fmt::format("{} inconclusive", variant.inconclusive));
+  if (variant.never_ended > 0) notes.push_back(fmt::format("{} never ended", variant.never_ended));
+  if (variant.without_figure > 0) notes.push_back(fmt::format("{} not measured", variant.without_figure));
+  const std::size_t all = variant.runs.size() + variant.without_figure;
+  return notes.empty() ? std::to_string(all) : fmt::format("{} ({})", all, fmt::join(notes, ", "));
+}
+
+std::string loss_cell(const VariantSummary& variant) {
+  if (variant.loss_checked == 0) return "not checked";
+  const std::size_t unknown = variant.runs.size() - variant.loss_checked;
+  return count_text(variant.lost_writes) +
+         (unknown == 0 ? "" : fmt::format(" ({} not checked)", plural(unknown, "run")));
+}
+
+// The limit gets a column of its own, so that it hides no run and each run is on its true side.
+std::string dot_line(const VariantSummary& variant, double end_s, std::size_t width) {
+  const auto column = [&](double time) {
+    return std::min(width - 3, static_cast<std::size_t>(time / end_s * static_cast<double>(width - 2)));
+  };
+  std::string line(width, '.');
+  std::vector<int> counts(width);
+  if (variant.limit_s && *variant.limit_s <= end_s) line[column(*variant.limit_s) + 1] = '|';
+  for (const matrix::MeasuredRun& run : variant.runs) {
+    std::size_t at = column(run.downtime.seconds) + 1;
+    if (line[at] == '|') at = run.downtime.seconds > *variant.limit_s ? at + 1 : at - 1;
+    const int count = ++counts[at];
+    if (!run.downtime.ended) {
+      line[at] = '>';
+    } else if (line[at] != '>' && line[at] != '?') {
+      line[at] = run.inconclusive ? '?' : count == 1 ? 'o' : count > 9 ? '#' : static_cast<char>('0' + count);
+    }
+  }
+  return line;
+}
+
+// Indented, which also makes it a code block in Markdown. Empty if there is no spread to show.
+std::string dot_plot(const DowntimeSummary& summary) {
+  constexpr std::size_t kPlotColumns = 60;
+  const auto has_spread = [](const VariantSummary& one) { return one.runs.size() > 1 && one.worst_s > 0; };
+  if (std::ranges::none_of(summary.variants, has_spread)) return "";
+  const double end_s = downtime_view::axis(summary).end_s();
+  std::string out = "\n";
+  for (const VariantSummary& variant : summary.variants)
+    out += fmt::format("    {}  {}\n", dot_line(variant, end_s, kPlotColumns), escape_terminal(variant_name(variant)));
+  return out + fmt::format("    0{:>{}g} s\n    {}\n\n", end_s, kPlotColumns - 3, kDotLegend);
+}
+
+std::string aligned_downtime_table(const DowntimeSummary& summary) {
+  std::vector<downtime_view::Cells> rows(1);
+  std::ranges::copy(downtime_view::kColumns, rows.front().begin());
+  for (const VariantSummary& variant : summary.variants) rows.push_back(downtime_view::cells(variant));
+  std::array<std::size_t, downtime_view::kColumns.size()> widths{};
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i + 1 < row.size(); ++i) widths[i] = std::max(widths[i], utf8::length(row[i]));
+  }
+  std::string out;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) out += "  " + padded_cell(escape_terminal(row[i]), widths[i]);
+    out += "\n";
+  }
+  return out;
+}
+
+}  // namespace
+
+namespace downtime_view {
+
+Cells cells(const VariantSummary& variant) {
+  if (variant.runs.empty()) return {variant_name(variant), runs_cell(variant), "–", "–", "–", "–", "–"};
+  // A figure is a lower bound if an outage that never ended could move it.
+  const auto figure = [&](double time, bool may_move) { return (may_move ? "≥ " : "") + quantity_text(time, "s"); };
+  const bool is_open = variant.never_ended > 0;
+  const bool best_is_open = std::ranges::none_of(variant.runs, [&](const matrix::MeasuredRun& run) {
+    return run.downtime.ended && run.downtime.seconds <= variant.best_s;
+  });
+  std::string middle = figure(variant.median_s, is_open);
+  if (variant.interval)
+    middle += fmt::format(" ({} to {})", figure(variant.interval->least, false), figure(variant.interval->most, false));
+  return {variant_name(variant),
+          runs_cell(variant),
+          middle,
+          figure(variant.best_s, best_is_open),
+          figure(variant.worst_s, is_open),
+          loss_cell(variant),
+          variant.limit_s
+              ? fmt::format("{} of {} ({})", variant.met_limit, variant.runs.size(), figure(*variant.limit_s, false))
+              : "no limit"};
+}
+
+Selection selected(const matrix::MatrixResult& result, std::size_t most_rows) {
+  Selection selection;
+  std::size_t room = result.is_measurement ? SIZE_MAX : most_rows;
+  std::size_t omitted = 0;
+  for (DowntimeSummary& summary : matrix::summarize_downtime(result)) {
+    const std::size_t rows = std::min(room, summary.variants.size());
+    omitted += summary.variants.size() - rows;
+    room -= rows;
+    summary.variants.resize(rows);
+    if (rows > 0) selection.shown.push_back(std::move(summary));
+  }
+  if (omitted > 0) selection.rest = fmt::format("result.json has {} of downtime.", plural(omitted, "more row"));
+  return selection;
+}
+
+std::string title(const DowntimeSummary& summary) {
+  return fmt::format("Downtime of {} in {}", summary.workload, summary.scenario);
+}
+
+std::vector<std::string> sentences(const DowntimeSummary& summary) {
+  std::vector<std::string> lines;
+  for (const VariantSummary& variant : summary.variants) {
+    std::vector<std::string> parts;
+    for (matrix::DowntimePart part : variant.parts) {
+      std::ranges::replace(part.phase, '_', ' ');
+      parts.push_back(fmt::format("{} {}", part.phase, seconds_text(part.seconds)));
+    }
+    if (!parts.empty())
+      lines.push_back(fmt::format("Median parts of {}: {}.", variant_name(variant), fmt::join(parts, ", ")));
+  }
+  for (const VariantSummary& variant : summary.variants) {
+    if (!variant.comparison) continue;
+    lines.push_back(fmt::format("{} compared with {}: {}, {}.", variant.label, summary.variants.front().label,
+                                to_string(variant.comparison->change), comparison_text(*variant.comparison, "s")));
+  }
+  if (std::ranges::any_of(summary.variants, [](const VariantSummary& one) { return one.never_ended > 0; }))
+    lines.emplace_back("An outage that never ended counts until the end of the load. Raise `duration` to see its end.");
+  return lines;
+}
+
+TimeAxis axis(const DowntimeSummary& summary) {
+  constexpr double kMostSteps = 8;
+  double top = 0.1;
+  for (const VariantSummary& variant : summary.variants)
+    top = std::max({top, variant.worst_s, variant.limit_s.value_or(0)});
+  const double decade = std::pow(10, std::floor(std::log10(top / kMostSteps)));
+  double step = 10 * decade;
+  for (const double factor : {5, 2}) {
+    if (top / (factor * decade) < kMostSteps) step = factor * decade;
+  }
+  return {step, static_cast<int>(top / step) + 1};
+}
+
+}  // namespace downtime_view
+
+std::string downtime_for_terminal(const matrix::MatrixResult& result) {
+  const auto [shown, rest] = downtime_view::selected(result, kMostDowntimeRows);
+  std::string out;
+  for (const DowntimeSummary& summary : shown) {
+    out += fmt::format("{}\n{}{}", escape_terminal(downtime_view::title(summary)), aligned_downtime_table(summary),
+                       dot_plot(summary));
+    for (const std::string& line : downtime_view::sentences(summary))
+      out += fmt::format("  {}\n", escape_terminal(line));
+    out += "\n";
+  }
+  return rest.empty() ? out : out + rest + "\n";
+}
+
+std::string downtime_markdown(const matrix::MatrixResult& result) {
+  const auto [shown, rest] = downtime_view::selected(result, kMostDowntimeRows);
+  std::string out;
+  for (const DowntimeSummary& summary : shown) {
+    out += fmt::format("\n**{}**\n\n| {} |\n|---|--:|--:|--:|--:|--:|--:|\n",
+                       escape_markdown(downtime_view::title(summary)), fmt::join(downtime_view::kColumns, " | "));
+    for (const VariantSummary& variant : summary.variants) {
+      for (const std::string& cell : downtime_view::cells(variant)) out += fmt::format("| {} ", escape_markdown(cell));
+      out += "|\n";
+    }
+    const std::string plot = dot_plot(summary);
+    out += plot.empty() ? "\n" : plot;
+    for (const std::string& line : downtime_view::sentences(summary))
+      out += fmt::format("- {}\n", escape_markdown(line));
+  }
+  return rest.empty() ? out : fmt::format("{}\n{}\n", out, rest);
+}
+
+}  // namespace chamber

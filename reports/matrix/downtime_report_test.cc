@@ -1,0 +1,56 @@
+#include "reports/matrix/downtime_report.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "reports/matrix/matrix_report.h"
+#include "reports/matrix/test_matrices.h"
+
+namespace chamber {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+
+TEST(DowntimeReport, EveryFormatHasARowForEachSettingAndTheDifference) {
+  const matrix::MatrixResult result = test_tuning();
+  for (const std::string& text :
+       {downtime_for_terminal(result), render_matrix_markdown(result), render_matrix_html(result)}) {
+    EXPECT_THAT(text, AllOf(HasSubstr("1.93 s"), HasSubstr("3.43 s to 5.75 s"), HasSubstr("7 of 7"),
+                            HasSubstr("detection 4.25 s"), HasSubstr("worse")));
+  }
+  const nlohmann::json written = to_json(result);
+  EXPECT_EQ(written.at("/downtime/0/variants/1/comparison/change"_json_pointer), "worse");
+  EXPECT_EQ(to_json(matrix::matrix_result_from_json(written, "result.json").value()), written);
+}
+
+TEST(DowntimeReport, DropsNoRun) {
+  matrix::MatrixResult result = test_tuning();
+  result.cases[0].attempts[0].status = matrix::Status::kInconclusive;
+  result.cases[6].attempts[0].facts.downtimes[0].ended = false;
+  set_status(result.cases[1], matrix::Status::kNotRun);
+  add_repeats(result, "<b>", {1});
+  EXPECT_THAT(downtime_for_terminal(result),
+              AllOf(HasSubstr("7 (1 inconclusive, 1 never ended, 1 not measured)"), HasSubstr("≥ 2.3"),
+                    HasSubstr(".?."), HasSubstr(">."), HasSubstr("two compared with one: undecided")));
+  EXPECT_THAT(downtime_html(result), AllOf(HasSubstr("doubtful"), testing::Not(HasSubstr("<b>"))));
+}
+
+TEST(DowntimeReport, AMeasurementFailsOnLostDataButNotOnAMissedLimit) {
+  matrix::MatrixResult result = test_tuning();
+  matrix::Attempt& attempt = result.cases[0].attempts[0];
+  result.cases[0].status = attempt.status = matrix::Status::kFailed;
+  attempt.facts.missed_only_limits = true;
+  EXPECT_EQ(result.exit_code(), 1);
+  result.is_measurement = true;
+  EXPECT_EQ(result.exit_code(), 0);
+  attempt.facts.downtimes[0].ended = false;
+  EXPECT_EQ(result.exit_code(), 4);
+  result.cases[1].attempts[0].facts.downtimes[0].lost_writes = 3;
+  EXPECT_EQ(result.exit_code(), 1);
+}
+
+}  // namespace
+}  // namespace chamber
