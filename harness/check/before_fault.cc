@@ -57,16 +57,13 @@ Check noting_failure_before(const std::vector<std::string>& kinds, Check check) 
   check.run = [kinds, plain = check](const History& history) {
     CheckResult result = plain.run(history);
     if (result.judgement != Judgement::kFail) return result;
-    if (const std::string early = failure_before(kinds, plain, history); !early.empty())
+    const std::string early = failure_before(kinds, plain, history);
+    result.failed_before_fault = !early.empty();
+    if (result.failed_before_fault)
       result.evidence.insert(result.evidence.begin(), fmt::format("{}: {}", kFailedBeforeFault, early));
     return result;
   };
   return check;
-}
-
-bool failed_before_fault(const CheckResult& result) {
-  return std::ranges::any_of(result.evidence,
-                             [](const std::string& line) { return line.starts_with(kFailedBeforeFault); });
 }
 
 }  // namespace chamber

@@ -9,9 +9,7 @@
 namespace chamber {
 
 // A check that fails is run again on the history up to the first fault of one of these kinds; "" is any kind. If it
-// fails there too, or if a named kind was never injected, its evidence says so.
+// fails there too, or if a named kind was never injected, its result says so.
 [[nodiscard]] Check noting_failure_before(const std::vector<std::string>& kinds, Check check);
-
-[[nodiscard]] bool failed_before_fault(const CheckResult& result);
 
 }  // namespace chamber

@@ -8,6 +8,7 @@
 
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -234,6 +235,11 @@ CheckResult check_roles_changed(const History& history, const RolesChangedOption
   can_tell = can_tell && !std::ranges::all_of(failovers, hits_others);
   if (result.judgement != Judgement::kPass && can_tell) result.judgement = Judgement::kFail;
   doubt_unseen_failovers(history, failovers, options, result);
+  for (const Failover& one : failovers) {
+    if (result.judgement != Judgement::kFail || in_time.contains(one.change)) continue;
+    add_violation(result, ViolationClass::kOther, history, one.fault->from,
+                  one.change == nullptr ? one.fault->from : one.change->at);
+  }
   if (options.within && took.size() >= options.times) {
     const Duration slowest = longest_of(took);
     result.budget = Budget{result.check, seconds(*options.within), seconds(slowest), "s", options.source, true};
@@ -273,11 +279,13 @@ CheckResult check_roles_kept(const History& history, const RolesKeptOptions& opt
     result.judgement = Judgement::kFail;
     result.summary = fmt::format("{} did not stay with {}", role, before);
     result.evidence.push_back(vacancy_text(history, vacancy));
+    add_violation(result, ViolationClass::kOther, history, vacancy.from, vacancy.to);
   }
   for (const Event& event : history.events) {
     const bool moved = event.kind == EventKind::kRoleChange && event.subject == role &&
                        event.at > faults.front().from && !event.detail.empty() && event.detail != before;
     if (!moved) continue;
+    add_violation(result, ViolationClass::kOther, history, event.at, event.at);
     result.judgement = Judgement::kFail;
     result.summary = fmt::format("{} did not stay with {}", role, before);
     result.evidence.push_back(fmt::format("{} had it from {}", event.detail, history.when(event.at)));

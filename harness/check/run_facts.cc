@@ -6,6 +6,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -33,6 +34,7 @@ CheckResult check_faults_proved(const History& history) {
     result.summary = "no fault started";
   } else {
     result.summary = fmt::format("{} of {} faults are proven", proved, faults.size());
+    if (proved < faults.size()) result.undecided = Undecided::kFaultNotProven;
     if (proved == faults.size()) result.judgement = Judgement::kPass;
   }
   return result;
@@ -46,7 +48,10 @@ CheckResult check_upheld(const History& history, const std::string& kind) {
     if (event.subject != kind || (event.kind != EventKind::kHeld && event.kind != EventKind::kBroken)) continue;
     const bool held = event.kind == EventKind::kHeld;
     ++result.operations;
-    broken += held ? 0 : 1;
+    if (!held) {
+      Violation& violation = add_violation(result, ViolationClass::kUnsafe, history, event.at, event.at);
+      if (broken++ == 0) violation.detail = event.detail.substr(0, event.detail.find('\n'));
+    }
     std::istringstream lines(
         fmt::format("{} at {}: {}", held ? "held" : "broken", history.when(event.at), event.detail));
     for (std::string line; std::getline(lines, line);) result.evidence.push_back(line);
@@ -86,6 +91,7 @@ CheckResult check_clock_steady(const History& history) {
     result.judgement = Judgement::kPass;
     result.summary = "the harness's clock did not jump";
   } else {
+    result.undecided = Undecided::kClockJumped;
     result.summary = "the harness's clock jumped, so the times in the history are unreliable";
   }
   return result;

@@ -72,6 +72,14 @@ doc::Shape<Bar> bar_shape() {
   return bar;
 }
 
+doc::Shape<ViolationClass> violation_class_shape() {
+  std::vector<doc::Option<ViolationClass>> classes;
+  classes.reserve(kClassNames.size());
+  for (const std::string_view name : kClassNames)
+    classes.push_back({std::string(name), static_cast<ViolationClass>(classes.size()), ""});
+  return doc::choice<ViolationClass>("a class of violation", classes);
+}
+
 doc::Shape<Violation> violation_shape() {
   const auto count = doc::count<std::uint64_t>();
   doc::Object<Violation> found("a violation");
@@ -81,7 +89,7 @@ doc::Shape<Violation> violation_shape() {
       .optional("until_ns", &Violation::until, nanoseconds(), "");
   add_unless_empty(found, "excused", &Violation::excused, count, "How many a fault is allowed to cause on this stack.");
   add_unless_empty(found, "after_unknown_write", &Violation::after_unknown_write, count,
-                   "Lost writes that a write with an unknown outcome may have destroyed.");
+                   "How many follow a write of the same key with an unknown outcome.");
   add_unless_empty(found, "ongoing", &Violation::ongoing, doc::flag(), "It had not ended when the load did.");
   add_unless_empty(found, "nodes", &Violation::nodes, doc::texts(), "");
   add_unless_empty(found, "operations", &Violation::operations, doc::many(bar_shape()), "A few that show it.");
@@ -126,6 +134,14 @@ doc::Shape<CheckResult> result_shape() {
   return result;
 }
 
+// Releases before 0.7.0 wrote these three facts only as text.
+void migrate_result(CheckResult& result) {
+  result.would_fail = !result.not_enforced.empty() && result.summary.starts_with("would fail: ");
+  result.failed_before_fault = !result.evidence.empty() &&
+                               result.evidence.front().starts_with("it failed without the fault of the known defect");
+  if (result.judgement == Judgement::kPass && result.summary.starts_with("after ")) result.rolled_back_by = "a restore";
+}
+
 }  // namespace
 
 std::string_view to_string(Judgement judgement) {
@@ -145,6 +161,7 @@ std::string CheckResult::kind() const {
 
 std::string CheckResult::subject() const {
   const std::string rest = check.substr(std::min(check.size(), kind().size() + 1));
+  if (rest.starts_with("at ")) return "";  // "list-append at serializable"
   return rest.substr(0, rest.find(' '));
 }
 
@@ -186,14 +203,6 @@ doc::Shape<Judgement> judgement_shape() {
                                                 {"inconclusive", Judgement::kInconclusive, "Never a pass."}});
 }
 
-doc::Shape<ViolationClass> violation_class_shape() {
-  std::vector<doc::Option<ViolationClass>> classes;
-  classes.reserve(kClassNames.size());
-  for (const std::string_view name : kClassNames)
-    classes.push_back({std::string(name), static_cast<ViolationClass>(classes.size()), ""});
-  return doc::choice<ViolationClass>("a class of violation", classes);
-}
-
 const doc::Shape<Verdict>& verdict_shape() {
   static const doc::Shape<Verdict> kShape =
       doc::Object<Verdict>("a verdict")
@@ -211,7 +220,11 @@ json to_json(const Verdict& verdict) {
 }
 
 Result<Verdict> verdict_from_json(const json& object) {
-  return doc::read_json(verdict_shape(), object).context("not a verdict");
+  Verdict verdict = CHAMBER_TRY(doc::read_json(verdict_shape(), object).context("not a verdict"));
+  for (std::size_t i = 0; i < verdict.results.size(); ++i) {
+    if (!object.at("results").at(i).contains("kind")) migrate_result(verdict.results[i]);
+  }
+  return verdict;
 }
 
 }  // namespace chamber

@@ -67,7 +67,7 @@ struct Violation {
   ViolationClass type = ViolationClass::kOther;
   std::uint64_t count = 0;                // all of them, also the excused ones
   std::uint64_t excused = 0;              // that a fault is allowed to cause on this stack
-  std::uint64_t after_unknown_write = 0;  // lost writes that a write with an unknown outcome may have destroyed
+  std::uint64_t after_unknown_write = 0;  // that follow a write of the same key with an unknown outcome
   // Since the run's origin. From the first to the last of them; for outages, the one that decided the check.
   std::optional<Duration> from = {};
   std::optional<Duration> until = {};
@@ -95,7 +95,7 @@ struct CheckResult {
   // pass, and the summary says what was found. Empty for a check that counts.
   std::string not_enforced = {};
   // At most one of each class. A check that passes can have some too, such as a loss within its limit. Verdicts from
-  // before 0.7.0 have none, and none of the fields below.
+  // before 0.7.0 have none.
   std::vector<Violation> violations = {};
   Undecided undecided = Undecided::kOther;
   bool would_fail = false;           // if it were enforced
@@ -119,7 +119,6 @@ struct Verdict {
 };
 
 [[nodiscard]] document::Shape<Judgement> judgement_shape();
-[[nodiscard]] document::Shape<ViolationClass> violation_class_shape();
 [[nodiscard]] const document::Shape<Verdict>& verdict_shape();
 [[nodiscard]] nlohmann::json to_json(const Verdict& verdict);
 [[nodiscard]] Result<Verdict> verdict_from_json(const nlohmann::json& object);

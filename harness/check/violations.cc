@@ -1,6 +1,7 @@
 #include "harness/check/violations.h"
 
 #include <algorithm>
+#include <set>
 
 #include "harness/base/utf8.h"
 #include "harness/check/evidence.h"
@@ -54,6 +55,7 @@ Violation& add_violation(CheckResult& result, ViolationClass type, const History
 
 Violation& add_violation(CheckResult& result, ViolationClass type, const History& history,
                          const std::vector<QuotedOperation>& operations) {
+  if (operations.empty()) return add_violation(result, type);
   const Operation& wrong = *operations.front().operation;
   Violation& violation = add_violation(result, type, history, wrong.start, wrong.end);
   include_node(violation, history.name(wrong.node));
@@ -74,6 +76,23 @@ Violation& report_violation(CheckResult& result, ViolationClass type, const Hist
   std::transform(operations.begin() + 1, operations.end(), std::back_inserter(details), line);
   add_finding(result, line(operations.front()), details);
   return add_violation(result, type, history, operations);
+}
+
+bool has_same_failure(const Verdict& first, const Verdict& again) {
+  const auto failures = [](const Verdict& verdict) {
+    std::set<std::pair<ViolationClass, std::string>> all;
+    for (const CheckResult& result : verdict.results) {
+      if (result.judgement != Judgement::kFail) continue;
+      if (result.violations.empty()) all.emplace(ViolationClass::kOther, result.check);
+      for (const Violation& one : result.violations) {
+        if (one.count > one.excused) all.emplace(one.type, result.check);
+      }
+    }
+    return all;
+  };
+  const auto wanted = failures(first);
+  return std::ranges::any_of(
+      failures(again), [&](const auto& one) { return wanted.contains(one) && one.first == wanted.begin()->first; });
 }
 
 void merge_violations(CheckResult& result, const std::vector<Violation>& more) {

@@ -24,6 +24,9 @@ Violation& add_violation(CheckResult& result, ViolationClass type, const History
 Violation& report_violation(CheckResult& result, ViolationClass type, const History& history,
                             const std::vector<QuotedOperation>& operations);
 
+// Whether the gravest failure of `first` is in `again` too: in the same check, and of the same class.
+[[nodiscard]] bool has_same_failure(const Verdict& first, const Verdict& again);
+
 // Adds what a check found in another part of the history.
 void merge_violations(CheckResult& result, const std::vector<Violation>& more);
 

@@ -13,6 +13,7 @@
 #include "harness/check/safety/rollback.h"
 #include "harness/check/service/driver_conduct.h"
 #include "harness/check/service/split_brain.h"
+#include "harness/check/violations.h"
 #include "harness/history/probe_reads.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/invariants.h"
@@ -65,7 +66,16 @@ CheckResult enforce_between_faults(const Check& check, const History& history, C
                                   ? Instant::min()
                                   : periods.front().from - kReplicationLag;
   CheckResult between = check_outside(history, periods, check.run, safe_before);
+  if (between.judgement != Judgement::kFail) between.violations.clear();
+  for (Violation& whole : excused.violations) {
+    const Violation* const enforced = between.violation(whole.type);
+    whole.excused = whole.count - std::min(whole.count, enforced == nullptr ? 0 : enforced->count);
+  }
   if (between.judgement != Judgement::kFail) return excused;
+  std::erase_if(between.violations, [&](const Violation& one) { return excused.violation(one.type) != nullptr; });
+  merge_violations(between, excused.violations);
+  between.operations = excused.operations;
+  if (!periods.empty()) between.summary = fmt::format("{}; of those, {}", excused.summary, between.summary);
   between.evidence.push_back(excused.not_enforced + ", but that does not explain a violation away from the faults");
   return between;
 }

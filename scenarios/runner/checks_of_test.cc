@@ -4,7 +4,6 @@
 
 #include <set>
 
-#include "harness/check/before_fault.h"
 #include "harness/check/testing/test_histories.h"
 #include "scenarios/words/words.h"
 
@@ -78,12 +77,35 @@ TEST(ChecksOf, AKnownDefectCoversOnlyFailuresAfterItsFault) {
     history.events.push_back({history.operations.at(1000).end, EventKind::kFaultStart, fault, ""});
     const CheckResult found = check->run(history);
     EXPECT_EQ(found.judgement, Judgement::kFail);
-    return failed_before_fault(found);
+    return found.failed_before_fault;
   };
   EXPECT_FALSE(is_early({7000}, "lose_power objectstore-0"));
   EXPECT_TRUE(is_early({1000}, "lose_power objectstore-0"));
   EXPECT_TRUE(is_early({1000, 7000, 7100, 7200, 7300}, "lose_power objectstore-0"));
   EXPECT_TRUE(is_early({7000}, "kill objectstore-0"));
+}
+
+TEST(ChecksOf, ALossIsCountedWholeWhenAFaultExcusesAPartOfIt) {
+  const auto plan = language::make_plan(
+      {.file = "scenarios/failover/postgres-primary-killed.yaml",
+       .overrides = {"stack.postgres.replication=asynchronous", "checks=[{outage: postgres.append, at_most: 20s}]",
+                     "fails_when.checks=[outage]"}},
+      language::standard_vocabulary());
+  ASSERT_TRUE(plan) << plan.error().message();
+  const std::vector<Check> checks = checks_of(*plan, {}, {}).value();
+  const auto check = std::ranges::find(checks, "no_lost_acks postgres.append", &Check::name);
+  ASSERT_NE(check, checks.end());
+  HistoryBuilder builder;
+  builder.event(1000, EventKind::kFaultStart, "kill postgres-0");
+  builder.event(9000, EventKind::kFaultEnd, "kill postgres-0");
+  for (const int at : {2000, 3000, 4000, 30'000})
+    builder.add("postgres.append", 0, Function::kAppend, 0, at, at, at + 5);
+  builder.add("postgres.append", 0, Function::kRead, 0, {}, 40'000, 40'005).final = true;
+  const CheckResult found = check->run(builder.history());
+  EXPECT_EQ(found.not_enforced, "");
+  ASSERT_EQ(found.violations.size(), 1U);
+  EXPECT_EQ(found.violations[0].count, 4U);
+  EXPECT_EQ(found.violations[0].excused, 3U);
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "harness/check/linearizability/model_judges.h"
 #include "harness/check/linearizability/multi_register_model.h"
 #include "harness/check/safety/failed_but_seen.h"
+#include "harness/check/safety/missed_writes.h"
 #include "harness/check/safety/write_fates.h"
 
 namespace chamber {
@@ -132,8 +133,25 @@ void add_time_of_loss(const History& history, const KeyRecord& record, CheckResu
   const std::vector<WriteFate> fates = write_fates(record, true);
   const auto lost = std::ranges::find(fates, Fate::kLost, &WriteFate::fate);
   if (lost == fates.end()) return;
-  add_finding(result, "lost: " + history.describe(*lost->write),
-              when_vanished(history, record, *lost->write, *lost->missed_by), SIZE_MAX);
+  std::vector<std::string> lines;
+  for (const QuotedOperation& quoted : when_vanished(history, record, *lost->write, *lost->missed_by))
+    lines.push_back(quoted.words + history.describe(*quoted.operation));
+  add_finding(result, lines.front(), {lines.begin() + 1, lines.end()}, SIZE_MAX);
+}
+
+// The search stops at the first key without an order. Missed writes are cheap to count on all keys.
+void count_violations(const History& history, const LinearizableOptions& options, std::uint64_t failed_key,
+                      CheckResult& result) {
+  if (options.model == Model::kRegister) {
+    const std::vector<StaleRead> reads = find_stale_reads(history, options.workload);
+    add_missed_writes(history, options.workload, reads, Reads::kCurrent, ViolationClass::kWrongData, result);
+    if (std::ranges::any_of(reads, [&](const StaleRead& one) { return one.read->key == failed_key; })) return;
+  } else if (options.model == Model::kSet) {
+    add_missed_writes(history, options.workload, {}, Reads::kCurrent, ViolationClass::kWrongData, result);
+  }
+  if (result.drawing.empty()) return;
+  add_violation(result, ViolationClass::kWrongData, history, history.origin + result.drawing.front().start,
+                history.origin + result.drawing.back().start);
 }
 
 void require_final_reads(const History& history, const std::string& workload, CheckResult& result) {
@@ -186,6 +204,7 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
   if (result.operations < options.least_operations || looked == 0) {
     result.summary =
         fmt::format("{} operations were ok, {} of them observed a value: too few to judge", result.operations, looked);
+    if (looked > 0) result.undecided = Undecided::kTooShort;
     return result;
   }
 
@@ -204,6 +223,7 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
       if (options.accounts_for_writes)
         add_time_of_loss(history, records_by_key(history, options.workload)[partition.key], result);
     }
+    count_violations(history, options, partition.key, result);
   } else if (found.gave_up) {
     result.summary =
         fmt::format("gave up on key {} at {}", history.key_text(partitions.partitions[*found.gave_up].key), found.why);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/check/evidence.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 #include "harness/history/begun.h"
 
@@ -35,6 +36,7 @@ class AuditComplete {
     for (const auto& [number, request] : requests_) judge_request(number, request);
     for (const auto& [number, lines] : lines_) {
       if (requests_.contains(number)) continue;
+      add_violation(result_, ViolationClass::kWrongData);
       note(strange_, fmt::format("request {} is in an audit log, but no client sent it", number));
     }
     conclude();
@@ -81,6 +83,9 @@ class AuditComplete {
                                     history_.describe(*request.last)));
       }
     }
+    if (lost || repeated)
+      add_violation(result_, ViolationClass::kWrongData, history_,
+                    {{lost ? "not logged: " : "logged again: ", request.last}});
   }
 
   void note(std::uint64_t& counter, std::string line) {

@@ -6,6 +6,8 @@
 #include <map>
 #include <utility>
 
+#include "harness/check/violations.h"
+
 namespace chamber {
 namespace {
 
@@ -23,6 +25,11 @@ void judge_outside_grace(const History& history, const std::vector<StaleRead>& s
                                human(grace.usual_limit));
   result.evidence = {fmt::format("{} old: {}", human(worst->age()), history.describe(*worst->read)),
                      "missed: " + history.describe(*worst->missed)};
+  for (const StaleRead& one : stale) {
+    if (unexcused_age(one) <= grace.usual_limit) continue;
+    add_violation(result, ViolationClass::kStale, history, {{"", one.read}, {"missed: ", one.missed}}).detail =
+        result.summary;
+  }
   result.budget = Budget{result.check, seconds(grace.usual_limit), seconds(age), "s", "the limit without faults", true};
 }
 
@@ -48,6 +55,7 @@ void judge_last_reads(const History& history, const std::string& workload, const
     if (last_read[{one.read->key, one.read->node}] != one.read) continue;
     if (one.missed->end > first_write && one.age() <= usual_limit) continue;
     result.judgement = Judgement::kInconclusive;
+    result.undecided = Undecided::kTooShort;
     result.summary = fmt::format(
         "delivery had not caught up after the last fault when the load ended: the last read is {} old, which the "
         "limit still allows; raise `duration`",

@@ -11,6 +11,7 @@
 #include "harness/check/enough_seen.h"
 #include "harness/check/evidence.h"
 #include "harness/check/exemptions.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -85,6 +86,7 @@ class HandedOut {
       const bool must_live = use->start >= item.issue->end && use->end < item.revoking;
       alive = alive || must_live;
       if (must_live && refused(*use) && !std::exchange(dead, true)) {
+        add_violation(result_, ViolationClass::kWrongData, history_, {{"refused: ", use}, {"issued: ", item.issue}});
         evidence(dead_, fmt::format("{} {} was never revoked and is refused: issued by {}; refused by {}",
                                     options_.what, number, history_.describe(*item.issue), history_.describe(*use)));
       }
@@ -106,6 +108,7 @@ class HandedOut {
     const Duration after = late.start - bound_starts(item);
     longest_ = std::max(longest_, after);
     if (after <= options_.bound) return;
+    add_violation(result_, ViolationClass::kWrongData, history_, {{"accepted after its revocation: ", &late}});
     evidence(undead_,
              fmt::format("{} {} was revoked (acknowledged at {}) and is accepted {} later: {}", options_.what, number,
                          history_.when(item.revoked), human(late.start - item.revoked), history_.describe(late)));

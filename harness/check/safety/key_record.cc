@@ -63,8 +63,8 @@ std::optional<History> transaction_steps(const History& history, std::string_vie
   return steps;
 }
 
-std::vector<std::string> when_vanished(const History& history, const KeyRecord& record, const Operation& write,
-                                       const Operation& missed_by) {
+std::vector<QuotedOperation> when_vanished(const History& history, const KeyRecord& record, const Operation& write,
+                                           const Operation& missed_by) {
   const auto instead = missed_by.function == Function::kCas ? missed_by.expected : missed_by.value;
   const auto is_good = [&](const Operation& read) {
     return record.holds_list() ? std::ranges::count(elements_of(history, read), write.value) > 0
@@ -80,10 +80,10 @@ std::vector<std::string> when_vanished(const History& history, const KeyRecord& 
         std::ranges::upper_bound(*reads, good == nullptr ? write.end : good->start, {}, &Operation::start);
     if (next != reads->end() && (*next)->start < denial->start) denial = *next;
   }
-  std::vector<std::string> lines;
-  if (good != nullptr) lines.push_back("last good read: " + history.describe(*good));
-  lines.push_back("first denial: " + history.describe(*denial));
-  return lines;
+  std::vector<QuotedOperation> story = {{"lost: ", &write}};
+  if (good != nullptr) story.push_back({"last good read: ", good});
+  story.push_back({"first denial: ", denial});
+  return story;
 }
 
 std::map<std::uint64_t, KeyRecord> records_by_key(const History& history, std::string_view workload) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/check/violations.h"
 #include "harness/history/history.h"
 
 namespace chamber {
@@ -35,10 +36,10 @@ struct KeyRecord {
 // Nothing if it has no transactions.
 [[nodiscard]] std::optional<History> transaction_steps(const History& history, std::string_view workload);
 
-// Evidence of when a write vanished that `missed_by` does not show: the last good read, if there is one, and the first
+// When a write vanished that `missed_by` does not show: the write, the last good read, if there is one, and the first
 // denial.
-[[nodiscard]] std::vector<std::string> when_vanished(const History& history, const KeyRecord& record,
-                                                     const Operation& write, const Operation& missed_by);
+[[nodiscard]] std::vector<QuotedOperation> when_vanished(const History& history, const KeyRecord& record,
+                                                         const Operation& write, const Operation& missed_by);
 
 // Why what a key's reads show tells nothing of what was lost: elements are removed, or it is not known which were
 // added.

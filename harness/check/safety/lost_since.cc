@@ -8,6 +8,7 @@
 
 #include "harness/check/enough_seen.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -77,6 +78,7 @@ CheckResult check_lost_since(const History& history, const LostSinceOptions& opt
     seen += result.operations > before && looked ? 1 : 0;
   }
   std::ranges::sort(lost, {}, &Operation::end);
+  for (const Operation* write : lost) add_violation(result, ViolationClass::kLost, history, {{"lost: ", write}});
   const Duration since = lost.empty() ? Duration() : std::max(Duration(), fault.from - lost.front()->end);
   result.summary =
       fmt::format("the last {} before {} are lost: {} of {} acknowledged; {} of {} keys were seen after it",

@@ -8,6 +8,7 @@
 
 #include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/safety/missed_writes.h"
 
 namespace chamber {
 namespace {
@@ -32,11 +33,13 @@ class MonotonicReads {
     if (result_.operations < std::max<std::uint64_t>(1, options_.least_operations)) {
       result_.summary =
           fmt::format("{} repeated reads of a key by the same client: too few to judge", result_.operations);
+      if (result_.operations > 0) result_.undecided = Undecided::kTooShort;
       return std::move(result_);
     }
     result_.judgement = wrong_ == 0 ? Judgement::kPass : Judgement::kFail;
     result_.summary = fmt::format("{} repeated reads of a key by the same client, {} of them went back in time",
                                   result_.operations, wrong_);
+    if (wrong_ > 0) add_missed_writes(history_, options_.workload, {}, Reads::kMayLag, ViolationClass::kStale, result_);
     return std::move(result_);
   }
 
@@ -89,6 +92,7 @@ class MonotonicReads {
   void wrong(const std::string& what, const Operation& before, const Operation& after) {
     constexpr std::uint64_t kMostExamples = 5;
     ++wrong_;
+    add_violation(result_, ViolationClass::kStale, history_, {{"older: ", &after}, {"newer: ", &before}});
     add_finding(result_, fmt::format("process {} {}:", after.process, what),
                 {history_.describe(before), history_.describe(after)}, kMostExamples);
   }

@@ -12,6 +12,7 @@
 #include "harness/check/enough_seen.h"
 #include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/safety/missed_writes.h"
 #include "harness/check/safety/write_fates.h"
 
 namespace chamber {
@@ -30,7 +31,9 @@ class LostAcks {
     for (const auto& [number, record] : records_by_key(history_, options_.workload)) judge_key(number, record);
     if (result_.operations < std::max<std::uint64_t>(1, options_.least_operations)) {
       result_.summary = fmt::format("{} operations were acknowledged: too few to judge", result_.operations);
+      if (result_.operations > 0) result_.undecided = Undecided::kTooShort;
       result_.evidence.clear();
+      result_.violations.clear();
       return std::move(result_);
     }
     conclude();
@@ -77,6 +80,7 @@ class LostAcks {
   }
 
   void judge_elements(const KeyRecord& record) {
+    KeyViolations violations(history_, record, result_);
     const Shown shown = last_shown(record);
     for (const Operation* operation : record.elements) {
       const bool there = shown.elements.contains(*operation->value);
@@ -85,7 +89,7 @@ class LostAcks {
       const bool looked_for = shown.last != nullptr && operation->end <= shown.last->start;
       // Where elements are removed, one that is not there may be gone rightly.
       if (looked_for && (there ? shown.last->final : record.removals.empty())) ++looked_for_;
-      if (looked_for && !there && record.removals.empty()) note_lost(record, *operation, *shown.last);
+      if (looked_for && !there && record.removals.empty()) violations.add_loss(*operation, *shown.last);
     }
     judge_shown(record);
   }
@@ -116,28 +120,31 @@ class LostAcks {
     for (const auto& [value, count] : most) {
       const auto tried = tries.find(value);
       if (tried == tries.end()) {
-        ++invented_;
+        add_violation(result_, ViolationClass::kInvented, history_, any->start, any->end);
         add_finding(result_, fmt::format("invented: {} is in a final read of key {}, but was never written",
                                          history_.value_text(value), history_.key_text(any->key)));
       } else if (tried->second.possible == 0) {
-        note(invented_, "present although it failed", *tried->second.last);
+        note(ViolationClass::kInvented, "present although it failed", *tried->second.last);
       } else if (options_.duplicates_fail && count > tried->second.possible) {
-        note(duplicated_, fmt::format("present {} times", count), *tried->second.last);
+        Violation& duplicated =
+            note(ViolationClass::kDuplicated, fmt::format("present {} times", count), *tried->second.last);
+        if (count > 2) duplicated.detail = "applied twice or more";
       }
     }
   }
 
   void judge_writes(const KeyRecord& record) {
+    KeyViolations violations(history_, record, result_);
     for (const WriteFate& fate : write_fates(record, options_.every_read)) {
       looked_for_ += fate.fate == Fate::kNeverRead ? 0 : 1;
-      if (fate.fate == Fate::kLost) note_lost(record, *fate.write, *fate.missed_by);
+      if (fate.fate == Fate::kLost) violations.add_loss(*fate.write, *fate.missed_by);
       if (fate.fate != Fate::kStale) continue;
       ++missing_;
       if (longest_missing_.write == nullptr || fate.missing > longest_missing_.missing) longest_missing_ = fate;
     }
     for (const Operation* read : record.reads) {
       if (read->final && !may_be_there(record, *read))
-        note(invented_, "invented: the value that it read was never written", *read);
+        note(ViolationClass::kInvented, "invented: the value that it read was never written", *read);
     }
   }
 
@@ -148,29 +155,25 @@ class LostAcks {
     });
   }
 
-  void note(std::uint64_t& counter, std::string_view what, const Operation& operation) {
-    ++counter;
-    add_finding(result_, fmt::format("{}: {}", what, history_.describe(operation)));
+  Violation& note(ViolationClass type, const std::string& what, const Operation& operation) {
+    return report_violation(result_, type, history_, {{what + ": ", &operation}});
   }
-  void note_lost(const KeyRecord& record, const Operation& write, const Operation& missed_by) {
-    std::vector<std::string> details;
-    if (lost_++ < kMostEvidence) details = when_vanished(history_, record, write, missed_by);
-    // An element that no read ever showed needs no more than its line.
-    if (record.holds_list() && details.size() == 1) details.clear();
-    add_finding(result_, "lost: " + history_.describe(write), details);
+  [[nodiscard]] std::uint64_t count_of(ViolationClass type) const {
+    const Violation* const found = result_.violation(type);
+    return found == nullptr ? 0 : found->count;
   }
 
   void conclude() {
-    const std::uint64_t wrong = lost_ + invented_ + duplicated_;
     const std::uint64_t unverified = result_.operations - looked_for_ - overwritten_;
     result_.summary = fmt::format(
         "{} writes acknowledged, {} verified: {} lost, {} invented, {} duplicated; {} with an unknown outcome were "
         "applied",
-        result_.operations, looked_for_, lost_, invented_, duplicated_, recovered_);
+        result_.operations, looked_for_, count_of(ViolationClass::kLost), count_of(ViolationClass::kInvented),
+        count_of(ViolationClass::kDuplicated), recovered_);
     if (overwritten_ > 0) result_.summary += fmt::format("; {} were overwritten before any read", overwritten_);
     if (unverified > 0) result_.summary += fmt::format("; {} are not verified", unverified);
     tell_missing();
-    if (wrong > 0) {
+    if (!result_.violations.empty()) {
       result_.judgement = Judgement::kFail;
     } else if (options_.needs_most_verified && seen_too_little(looked_for_, result_.operations)) {
       result_.summary += kSeenTooLittle;
@@ -198,9 +201,6 @@ class LostAcks {
   std::string unjudged_;               // why what some key's reads show tells nothing
   std::uint64_t looked_for_ = 0;
   std::uint64_t overwritten_ = 0;
-  std::uint64_t lost_ = 0;
-  std::uint64_t invented_ = 0;
-  std::uint64_t duplicated_ = 0;
   std::uint64_t recovered_ = 0;
   std::uint64_t missing_ = 0;
   WriteFate longest_missing_;

@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <vector>
 
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -40,25 +42,30 @@ History part_between(History history, const Window* earlier, const Window* later
 CheckResult check_outside(const History& history, const std::vector<Window>& periods,
                           const std::function<CheckResult(const History&)>& check, Instant safe_before) {
   if (periods.empty()) return check(history);
-  const Window* earlier = nullptr;
-  for (const Window& later : periods) {
-    CheckResult result = check(part_between(history, earlier, &later, safe_before));
-    if (result.judgement == Judgement::kFail) {
-      result.summary = fmt::format("before {}: {}", later.what, result.summary);
-      return result;
+  std::optional<CheckResult> failed;
+  CheckResult part;
+  for (std::size_t i = 0; i <= periods.size(); ++i) {
+    const Window* const later = i < periods.size() ? &periods[i] : nullptr;
+    part = check(part_between(history, i > 0 ? &periods[i - 1] : nullptr, later, safe_before));
+    part.summary = fmt::format("{}: {}", later != nullptr ? "before " + later->what : "after " + periods.back().what,
+                               part.summary);
+    if (part.judgement != Judgement::kFail) continue;
+    if (failed) {
+      merge_violations(*failed, part.violations);
+    } else {
+      failed = part;
     }
-    earlier = &later;
   }
-  CheckResult result = check(part_between(history, earlier, nullptr, safe_before));
-  result.summary = fmt::format("after {}: {}", periods.back().what, result.summary);
-  return result;
+  return failed.value_or(part);
 }
 
 CheckResult check_around_rollback(const History& history, const std::string& fault_kind,
                                   const std::function<CheckResult(const History&)>& check) {
   std::vector<Window> rollbacks = fault_windows(history);
   std::erase_if(rollbacks, [&](const Window& fault) { return !is_of_kind(fault, fault_kind); });
-  return check_outside(history, rollbacks, check);
+  CheckResult result = check_outside(history, rollbacks, check);
+  if (!rollbacks.empty()) result.rolled_back_by = fault_kind;
+  return result;
 }
 
 }  // namespace chamber

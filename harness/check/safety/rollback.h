@@ -16,7 +16,7 @@ inline constexpr const char* kWithoutFsync = "without fsync a power loss can los
 
 // Runs the check on the history before, between and after the periods, which are sorted. In each part, a write from
 // before it may or may not have survived, unless it ended before `safe_before`. The result is that of the first part
-// that fails, or else of the last.
+// that fails, with the violations of all, or else of the last.
 [[nodiscard]] CheckResult check_outside(const History& history, const std::vector<Window>& periods,
                                         const std::function<CheckResult(const History&)>& check,
                                         Instant safe_before = Instant::min());

@@ -8,8 +8,8 @@
 #include <unordered_set>
 
 #include "harness/check/enough_seen.h"
-#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -162,12 +162,10 @@ class SetFull {
         const char* what = tried == tries.end()          ? "it was never added"
                            : tried->second.possible == 0 ? "its add failed"
                                                          : "it is duplicated";
-        wrong(fmt::format("{} is in a read, and {}: {}", history_.value_text(value), what, history_.describe(*read)));
-        if (tried != tries.end() && tried->second.possible > 0) {
-          ++duplicated_;
-        } else {
-          ++invented_;
-        }
+        const bool is_duplicate = tried != tries.end() && tried->second.possible > 0;
+        ++(is_duplicate ? duplicated_ : invented_);
+        wrong(is_duplicate ? ViolationClass::kDuplicated : ViolationClass::kInvented,
+              fmt::format("{} is in a read, and {}: ", history_.value_text(value), what), *read);
       }
     }
   }
@@ -176,8 +174,10 @@ class SetFull {
     ++counts_[static_cast<std::size_t>(fate.fate)];
     if (fate.recovered) ++recovered_;
     if (fate.fate == Fate::kLost) {
-      wrong(fmt::format("lost, missing {} after it was known: {}", human(fate.late), history_.describe(*fate.add)));
+      wrong(ViolationClass::kLost, fmt::format("lost, missing {} after it was known: ", human(fate.late)), *fate.add);
     }
+    if (fate.fate == Fate::kStale && fate.late > options_.visible_within.value_or(Duration::max()))
+      add_violation(result_, ViolationClass::kStale, history_, {{"visible too late: ", fate.add}});
     if (fate.fate == Fate::kStale && fate.late > slowest_) {
       slowest_ = fate.late;
       slowest_add_ = fate.add;
@@ -211,9 +211,9 @@ class SetFull {
     }
   }
 
-  void wrong(std::string line) {
+  void wrong(ViolationClass type, const std::string& words, const Operation& operation) {
     ++wrong_;
-    add_finding(result_, std::move(line));
+    report_violation(result_, type, history_, {{words, &operation}});
   }
 
   const History& history_;

@@ -6,7 +6,7 @@
 #include <map>
 #include <unordered_map>
 
-#include "harness/check/evidence.h"
+#include "harness/check/safety/missed_writes.h"
 #include "harness/check/safety/staleness.h"
 #include "harness/check/windows.h"
 
@@ -49,8 +49,10 @@ void judge_seen_elements(const History& history, const std::string& workload, Ch
       });
       if (missed == record.reads.end()) continue;
       ++vanished;
-      add_finding(result, "seen and then missing: " + history.describe(*change),
-                  {"seen by " + history.describe(*seen->second), "missing from " + history.describe(**missed)});
+      const bool stays_gone = std::ranges::count(history.payload_of(*record.reads.back()), *change->value) == 0;
+      if (stays_gone && result.violation(ViolationClass::kLost) != nullptr) continue;  // a part of that loss
+      report_violation(result, ViolationClass::kStale, history,
+                       {{"seen and then missing: ", change}, {"seen by ", seen->second}, {"missing from ", *missed}});
     }
   }
   if (vanished == 0) return;
@@ -67,6 +69,16 @@ void judge_denied_objects(const History& history, const std::string& workload, C
   result.judgement = Judgement::kFail;
   result.summary += fmt::format("; {} reads got 'not found' for an acknowledged object", denied.size());
   result.evidence.push_back("the first: " + history.describe(*denied.front()));
+  std::vector<StaleRead> reads;
+  reads.reserve(denied.size());
+  for (const Operation* read : denied) reads.push_back({read, nullptr});
+  CheckResult found;
+  add_missed_writes(history, workload, reads, Reads::kCurrent, ViolationClass::kStale, found);
+  if (const Violation* const stale = found.violation(ViolationClass::kStale)) {  // the losses are counted already
+    Violation described = *stale;
+    described.detail = fmt::format("{} reads got 'not found' for an acknowledged object", stale->count);
+    merge_violations(result, {described});
+  }
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "harness/check/exemptions.h"
 #include "harness/check/noise/slow_clock.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/safety/missed_writes.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -101,6 +102,10 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
     StalenessOptions plain = options;
     plain.counts_faults = true;
     CheckResult result = check_staleness(without_time_of_faults(history), plain);
+    for (Violation& violation : result.violations) {  // their times are not on the run's clock
+      violation.from = violation.until = std::nullopt;
+      violation.operations.clear();
+    }
     result.summary += "; time during faults is not counted";
     return result;
   }
@@ -120,6 +125,7 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
     result.summary = fmt::format(
         "of {} reads only {} began more than {} after an acknowledged write and could be too old: too few to judge",
         reads, result.operations, human(allowed));
+    if (result.operations > 0) result.undecided = Undecided::kTooShort;
     return result;
   }
   std::vector<StaleRead> stale = find_stale_reads(history, options.workload);
@@ -140,7 +146,16 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   result.judgement = Judgement::kPass;
   if (!options.at_most) return result;
   result.budget = Budget{result.check, seconds(*options.at_most), seconds(oldest), "s", options.source, true};
-  if (oldest > *options.at_most) result.judgement = Judgement::kFail;
+  if (oldest <= allowed) return result;
+  result.judgement = Judgement::kFail;
+  std::erase_if(stale, [&](const StaleRead& one) { return one.age() <= allowed; });
+  const Reads expected = allowed == Duration::zero() ? Reads::kCurrent : Reads::kMayLag;
+  add_missed_writes(history, options.workload, stale, expected, ViolationClass::kStale, result);
+  if (result.violations.size() == 1 && result.violations.front().type == ViolationClass::kStale) {
+    result.violations.front().detail =
+        fmt::format("{} of {} reads missed an acknowledged write{}; the oldest by {}", stale.size(), reads,
+                    expected == Reads::kCurrent ? "" : " for over " + human(allowed), human(oldest));
+  }
   return result;
 }
 

@@ -6,8 +6,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "harness/check/evidence.h"
 #include "harness/check/safety/key_record.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -104,7 +104,7 @@ class ReadValidation {
 
   void reject(const std::string& why, const Operation& read) {
     ++invalid_;
-    add_finding(result_, fmt::format("{}: {}", why, history_.describe(read)));
+    report_violation(result_, ViolationClass::kWrongData, history_, {{why + ": ", &read}});
   }
 
   const History& history_;

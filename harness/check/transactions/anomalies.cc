@@ -9,6 +9,7 @@
 
 #include "harness/check/enough_seen.h"
 #include "harness/check/transactions/write_orders.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -61,10 +62,23 @@ std::string isolation_names() {
   return fmt::format("{}", fmt::join(kIsolationNames, ", "));
 }
 
-void Findings::add(Anomaly anomaly, std::vector<std::string> lines) {
+void Findings::add(Anomaly anomaly, AnomalyExample example) {
   const auto number = static_cast<std::size_t>(anomaly);
   ++counts_[number];
-  if (examples_[number].empty() || lines.size() < examples_[number].size()) examples_[number] = std::move(lines);
+  if (counts_[number] == 1 || example.lines() < examples_[number].lines()) examples_[number] = std::move(example);
+}
+
+void Findings::report(std::size_t anomaly, CheckResult& result) const {
+  const AnomalyExample& example = examples_[anomaly];
+  result.evidence.push_back(fmt::format("{}:", kAnomalyTexts[anomaly].name));
+  if (!example.what.empty()) result.evidence.push_back(example.what);
+  std::vector<QuotedOperation> quoted;
+  for (const Operation* transaction : example.transactions) {
+    quoted.push_back({example.reasons.empty() ? "" : fmt::format("T{} = ", quoted.size() + 1), transaction});
+    result.evidence.push_back(quoted.back().words + history_.describe(*transaction));
+  }
+  result.evidence.insert(result.evidence.end(), example.reasons.begin(), example.reasons.end());
+  add_violation(result, ViolationClass::kWrongData, history_, quoted).count += counts_[anomaly] - 1;
 }
 
 CheckResult Findings::result(std::string check, std::uint64_t operations, std::string_view gave_up) const {
@@ -78,9 +92,7 @@ CheckResult Findings::result(std::string check, std::uint64_t operations, std::s
     const bool is_forbidden = kAnomalyTexts[i].forbidden_from <= options_.level;
     std::string& text = is_forbidden ? forbidden : allowed;
     text += fmt::format("{}{} ({}×)", text.empty() ? "" : "; ", kAnomalyTexts[i].name, counts_[i]);
-    if (!is_forbidden) continue;
-    result.evidence.push_back(fmt::format("{}:", kAnomalyTexts[i].name));
-    result.evidence.insert(result.evidence.end(), examples_[i].begin(), examples_[i].end());
+    if (is_forbidden) report(i, result);
   }
   if (!forbidden.empty()) {
     result.judgement = Judgement::kFail;
@@ -261,11 +273,11 @@ void TransactionGraph::find_rivals(DependencyGraph& graph, std::span<const Depen
         if (there.empty() || back.empty()) continue;
         std::vector<Edge> cycle = there;
         cycle.insert(cycle.end(), back.begin(), back.end());
-        std::vector<std::string> lines = words(cycle);
-        lines.back() = fmt::format("T1 and T{} both wrote to {}: either order creates a cycle", there.size() + 1,
-                                   key_text(rivals.key));
+        AnomalyExample example = words(cycle);
+        example.reasons.back() = fmt::format("T1 and T{} both wrote to {}: either order creates a cycle",
+                                             there.size() + 1, key_text(rivals.key));
         const bool lost = cycle.size() == 2 && there[0].key == rivals.key && back[0].key == rivals.key;
-        findings.add(lost ? Anomaly::kLostUpdate : Anomaly::kGSingle, std::move(lines));
+        findings.add(lost ? Anomaly::kLostUpdate : Anomaly::kGSingle, std::move(example));
         any = true;
       }
     }
@@ -301,13 +313,11 @@ void TransactionGraph::find_impossible_orders(DependencyGraph& graph, const Depe
     const WriteOrders::Pair pair{place(both.one), place(both.other)};
     if (keys.emplace(pair, both.key).second) pairs.push_back(pair);
   }
-  std::vector<std::string> lines;
+  AnomalyExample example;
   std::map<std::size_t, std::size_t> names;
   const auto name = [&](std::size_t writer) {
     const auto [named, is_new] = names.emplace(writer, names.size() + 1);
-    if (is_new) {
-      lines.push_back(fmt::format("T{} = {}", named->second, history_.describe(*transactions_[writers[writer]])));
-    }
+    if (is_new) example.transactions.push_back(transactions_[writers[writer]]);
     return named->second;
   };
   std::vector<std::string> reasons;
@@ -316,8 +326,8 @@ void TransactionGraph::find_impossible_orders(DependencyGraph& graph, const Depe
     reasons.push_back(fmt::format("T{} and T{} both wrote to {}", one, name(pair.second), key_text(keys.at(pair))));
   }
   if (reasons.empty()) return;
-  lines.push_back(fmt::format("{}: every order creates a cycle", fmt::join(reasons, ", ")));
-  findings.add(Anomaly::kGNonadjacent, std::move(lines));
+  example.reasons.push_back(fmt::format("{}: every order creates a cycle", fmt::join(reasons, ", ")));
+  findings.add(Anomaly::kGNonadjacent, std::move(example));
 }
 
 std::string TransactionGraph::reason(const Edge& edge, std::size_t from, std::size_t to) const {
@@ -342,16 +352,14 @@ std::string TransactionGraph::reason(const Edge& edge, std::size_t from, std::si
   return {};
 }
 
-std::vector<std::string> TransactionGraph::words(const std::vector<Edge>& cycle) const {
-  std::vector<std::string> lines;
+AnomalyExample TransactionGraph::words(const std::vector<Edge>& cycle) const {
+  AnomalyExample example;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
-    lines.push_back(fmt::format("T{} = {}", i + 1, history_.describe(*transactions_[cycle[i].from])));
+    example.transactions.push_back(transactions_[cycle[i].from]);
+    example.reasons.push_back(reason(cycle[i], i + 1, (i + 1) % cycle.size() + 1));
   }
-  for (std::size_t i = 0; i < cycle.size(); ++i) {
-    lines.push_back(reason(cycle[i], i + 1, (i + 1) % cycle.size() + 1));
-  }
-  lines.emplace_back("no serial order satisfies all of these");
-  return lines;
+  example.reasons.emplace_back("no serial order satisfies all of these");
+  return example;
 }
 
 }  // namespace chamber

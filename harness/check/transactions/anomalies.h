@@ -35,20 +35,31 @@ enum class Anomaly : std::uint8_t {
 };
 inline constexpr std::size_t kAnomalies = 14;
 
+struct AnomalyExample {
+  std::string what;  // may be empty
+  std::vector<const Operation*> transactions;
+  std::vector<std::string> reasons = {};  // which call them T1, T2 and so on
+
+  [[nodiscard]] std::size_t lines() const { return (what.empty() ? 0 : 1) + transactions.size() + reasons.size(); }
+};
+
 // Collects anomalies and makes the result of them.
 class Findings {
  public:
-  explicit Findings(const TransactionOptions& options) : options_(options) {}
+  Findings(const History& history, const TransactionOptions& options) : history_(history), options_(options) {}
 
-  void add(Anomaly anomaly, std::vector<std::string> lines);
+  void add(Anomaly anomaly, AnomalyExample example);
   // How many ok transactions can be part of an anomaly at all: see TransactionGraph::tied().
   void looked_at(std::uint64_t transactions) { looked_at_ = transactions; }
   [[nodiscard]] CheckResult result(std::string check, std::uint64_t operations, std::string_view gave_up) const;
 
  private:
+  void report(std::size_t anomaly, CheckResult& result) const;
+
+  const History& history_;
   const TransactionOptions& options_;
   std::array<std::uint64_t, kAnomalies> counts_{};
-  std::array<std::vector<std::string>, kAnomalies> examples_;
+  std::array<AnomalyExample, kAnomalies> examples_;
   std::uint64_t looked_at_ = 0;
 };
 
@@ -152,7 +163,7 @@ class TransactionGraph {
   };
   void find_impossible_orders(DependencyGraph& graph, const DependencyGraph::Component& component,
                               std::span<const Unread> unread, Findings& findings, Meter& meter) const;
-  [[nodiscard]] std::vector<std::string> words(const std::vector<Edge>& cycle) const;
+  [[nodiscard]] AnomalyExample words(const std::vector<Edge>& cycle) const;
   [[nodiscard]] std::string reason(const Edge& edge, std::size_t from, std::size_t to) const;
 
   const History& history_;

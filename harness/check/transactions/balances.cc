@@ -9,6 +9,7 @@
 #include "harness/check/evidence.h"
 #include "harness/check/transactions/bank.h"
 #include "harness/check/transactions/transfer_search.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -187,6 +188,7 @@ class BalanceAudit {
     std::vector<std::string> details{fmt::format("{}", fmt::join(wrong, ", "))};
     if (optional > 0) details.push_back(fmt::format("{} unknown or concurrent transfers do not explain it", optional));
     if (wrong_++ == 0 && last_good_ != nullptr) details.push_back("last good read: " + history_.describe(*last_good_));
+    add_violation(result_, ViolationClass::kWrongData, history_, {{"", &read}});
     add_finding(result_, history_.describe(read), details);
   }
 

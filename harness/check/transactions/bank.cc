@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "harness/check/enough_seen.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -45,6 +46,7 @@ class Bank {
       result_.summary =
           fmt::format("{} reads, {} of them with or after a transfer, and {} transfers were ok: too few to judge",
                       result_.operations, moving_, transfers);
+      if (result_.operations > 0) result_.undecided = Undecided::kTooShort;
       return std::move(result_);
     }
     result_.judgement = wrong_ == 0 ? Judgement::kPass : Judgement::kFail;
@@ -83,6 +85,7 @@ class Bank {
   }
   void wrong(const std::string& what, const Operation& read) {
     constexpr std::size_t kMostLines = 10;
+    add_violation(result_, ViolationClass::kWrongData, history_, {{what + ": ", &read}});
     if (wrong_++ < kMostLines) result_.evidence.push_back(fmt::format("{}: {}", what, history_.describe(read)));
   }
 

@@ -18,7 +18,7 @@ class ListAppend {
       : history_(history),
         options_(options),
         graph_(history, options),
-        findings_(options),
+        findings_(history, options),
         meter_(options.limits),
         growth_(meter_) {}
 
@@ -71,6 +71,9 @@ class ListAppend {
   void add_unseen();
   void add_first_of_unseen(std::uint32_t number, const std::vector<std::uint32_t>& writers,
                            const std::vector<std::int64_t>& values);
+  [[nodiscard]] const Operation* operation_of(std::uint32_t transaction) const {
+    return graph_.transactions()[transaction];
+  }
   [[nodiscard]] std::string describe(std::uint32_t transaction) const {
     return history_.describe(*graph_.transactions()[transaction]);
   }
@@ -126,11 +129,11 @@ void ListAppend::order_versions() {
       if (version != nullptr && version->position != VersionTable::kUnseen) {
         findings_.add(Anomaly::kDuplicate,
                       {fmt::format("{} appears twice in {}", history_.value_text(value), graph_.key_text(number)),
-                       describe(key.read_by)});
+                       {operation_of(key.read_by)}});
       }
       const std::uint32_t writer = version == nullptr ? VersionTable::kNobody : version->writer;
       if (version != nullptr && writer == previous && version->order < previous_order) {
-        findings_.add(Anomaly::kIncompatibleOrder, {describe(writer), describe(key.read_by)});
+        findings_.add(Anomaly::kIncompatibleOrder, {"", {operation_of(writer), operation_of(key.read_by)}});
       }
       previous_order = version == nullptr ? 0 : version->order;
       if (version != nullptr) version->position = static_cast<std::uint32_t>(key.writers.size());
@@ -149,11 +152,11 @@ void ListAppend::judge_element(std::uint32_t transaction, std::uint32_t key, std
   if (version == nullptr) {
     findings_.add(Anomaly::kGarbage,
                   {fmt::format("{} in {} was never appended", history_.value_text(value), graph_.key_text(key)),
-                   describe(transaction)});
+                   {operation_of(transaction)}});
   } else if (graph_.is_failed(version->writer)) {
     findings_.add(Anomaly::kG1a, {fmt::format("{} in {} was appended by a transaction that failed",
                                               history_.value_text(value), graph_.key_text(key)),
-                                  describe(version->writer), describe(transaction)});
+                                  {operation_of(version->writer), operation_of(transaction)}});
   }
 }
 
@@ -188,21 +191,23 @@ void ListAppend::judge_internal(std::uint32_t transaction) {
     }
     if (!micro_op->known) continue;
     const std::span<const std::int64_t> list = micro_op->values;
-    if (shows_later(transaction, *micro_op, appended)) findings_.add(Anomaly::kFutureRead, {describe(transaction)});
+    if (shows_later(transaction, *micro_op, appended))
+      findings_.add(Anomaly::kFutureRead, {"", {operation_of(transaction)}});
     if (known != expected.end()) {
       const std::size_t tail = known->list.size();
       const bool fits =
           list.size() >= tail && (!known->read || list.size() == tail) &&
           std::equal(known->list.begin(), known->list.end(), list.end() - static_cast<std::ptrdiff_t>(tail));
       if (!fits || shows_own_before(transaction, *micro_op, tail)) {
-        findings_.add(Anomaly::kInternal, {describe(transaction)});
+        findings_.add(Anomaly::kInternal, {"", {operation_of(transaction)}});
       }
       // What was read or appended so far is the whole tail of the next read.
       known->read = true;
       known->list.assign(list.begin(), list.end());
       continue;
     }
-    if (shows_own_before(transaction, *micro_op, 0)) findings_.add(Anomaly::kInternal, {describe(transaction)});
+    if (shows_own_before(transaction, *micro_op, 0))
+      findings_.add(Anomaly::kInternal, {"", {operation_of(transaction)}});
     expected.push_back({micro_op->key, true, {list.begin(), list.end()}});
   }
 }
@@ -227,7 +232,7 @@ bool ListAppend::shows_later(std::uint32_t transaction, const MicroOp& read, std
 void ListAppend::judge_read(std::uint32_t transaction, std::uint32_t key_number, std::span<const std::int64_t> list) {
   Key& key = keys_[key_number];
   if (!std::equal(list.begin(), list.end(), key.versions.begin())) {
-    findings_.add(Anomaly::kIncompatibleOrder, {describe(transaction), describe(key.read_by)});
+    findings_.add(Anomaly::kIncompatibleOrder, {"", {operation_of(transaction), operation_of(key.read_by)}});
     for (const std::int64_t value : list) judge_element(transaction, key_number, value);
     return;
   }
@@ -241,7 +246,7 @@ void ListAppend::judge_read(std::uint32_t transaction, std::uint32_t key_number,
     if (version != nullptr && !version->last_of_writer) {
       findings_.add(Anomaly::kG1b, {fmt::format("{} in {} was not the last that its transaction appended",
                                                 history_.value_text(list[seen - 1]), graph_.key_text(key_number)),
-                                    describe(writer), describe(transaction)});
+                                    {operation_of(writer), operation_of(transaction)}});
     }
   }
   if (seen == key.versions.size()) {

@@ -21,7 +21,7 @@ class RwRegister {
       : history_(history),
         options_(options),
         graph_(history, options),
-        findings_(options),
+        findings_(history, options),
         meter_(options.limits),
         growth_(meter_) {}
 
@@ -84,6 +84,9 @@ class RwRegister {
   void order_version(std::span<const Access> readers);
   void all_behind_nothing(std::span<const Access> readers, std::span<const Written> written);
   void order_by_time(std::span<const Access> accesses, std::span<const Written> written);
+  [[nodiscard]] const Operation* operation_of(std::uint32_t transaction) const {
+    return graph_.transactions()[transaction];
+  }
   [[nodiscard]] std::string describe(std::uint32_t transaction) const {
     return history_.describe(*graph_.transactions()[transaction]);
   }
@@ -140,7 +143,7 @@ void RwRegister::judge_transaction(std::uint32_t transaction) {
     if (!micro_op->values.empty()) value = micro_op->values[0];
     if (here != known.end()) {
       if (value == here->value) continue;
-      findings_.add(Anomaly::kInternal, {describe(transaction)});
+      findings_.add(Anomaly::kInternal, {"", {operation_of(transaction)}});
       here->value = value;
     } else {
       known.push_back({micro_op->key, value});
@@ -164,23 +167,23 @@ void RwRegister::judge_version(const Access& access, std::uint32_t written) {
   };
   VersionTable::Version* version = table_.find(access.key, *access.value);
   if (version == nullptr) {
-    findings_.add(Anomaly::kGarbage, {fmt::format("{} was never written", text()), describe(access.transaction)});
+    findings_.add(Anomaly::kGarbage, {fmt::format("{} was never written", text()), {operation_of(access.transaction)}});
     return;
   }
   version->position = 0;
   if (version->writer == access.transaction) {
     // Its last write is met above; this is one that it had replaced, or not made yet.
     const bool later = version->order >= written;
-    findings_.add(later ? Anomaly::kFutureRead : Anomaly::kInternal, {describe(access.transaction)});
+    findings_.add(later ? Anomaly::kFutureRead : Anomaly::kInternal, {"", {operation_of(access.transaction)}});
     return;
   }
   if (graph_.is_failed(version->writer)) {
     findings_.add(Anomaly::kG1a, {fmt::format("{} was written by a transaction that failed", text()),
-                                  describe(version->writer), describe(access.transaction)});
+                                  {operation_of(version->writer), operation_of(access.transaction)}});
   }
   if (!version->last_of_writer) {
     findings_.add(Anomaly::kG1b, {fmt::format("{} was not the last that its transaction wrote", text()),
-                                  describe(version->writer), describe(access.transaction)});
+                                  {operation_of(version->writer), operation_of(access.transaction)}});
   }
   graph_.edge(version->writer, access.transaction, Dependency::kWriteRead, access.key, *access.value);
 }
@@ -269,7 +272,7 @@ void RwRegister::order_version(std::span<const Access> readers) {
     const std::string version = first.value ? history_.value_text(*first.value) : "nothing";
     findings_.add(Anomaly::kLostUpdate,
                   {fmt::format("both read {} on {} and wrote", version, graph_.key_text(first.key)),
-                   describe(first.transaction), describe(other->transaction)});
+                   {operation_of(first.transaction), operation_of(other->transaction)}});
     break;
   }
   if (first.value) {

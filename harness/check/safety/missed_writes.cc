@@ -1,0 +1,98 @@
+#include "harness/check/safety/missed_writes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <unordered_set>
+
+#include "harness/check/safety/write_fates.h"
+
+namespace chamber {
+namespace {
+
+// The lost writes of a key, each with the read that proves it.
+std::vector<StaleRead> losses_of_key(const History& history, const KeyRecord& record, Reads expected) {
+  std::vector<StaleRead> losses;
+  if (!record.removals.empty() || record.reads.empty()) return losses;
+  const Operation& last = *record.reads.back();
+  const auto shows_data = [](const Operation* read) { return read->value || read->payload_size > 0; };
+  if (expected == Reads::kMayLag && (shows_data(&last) || std::ranges::none_of(record.reads, shows_data)))
+    return losses;
+  for (const WriteFate& fate : write_fates(record, false)) {
+    if (fate.fate == Fate::kLost) losses.push_back({fate.missed_by, fate.write});
+  }
+  if (!last.final || last.value) return losses;
+  const auto shown = history.payload_of(last);
+  const std::unordered_set<std::int64_t> stored(shown.begin(), shown.end());
+  for (const Operation* added : record.elements) {
+    if (added->outcome == Outcome::kOk && added->end <= last.start && !stored.contains(added->value.value_or(0)))
+      losses.push_back({&last, added});
+  }
+  return losses;
+}
+
+}  // namespace
+
+KeyViolations::KeyViolations(const History& history, const KeyRecord& record, CheckResult& result)
+    : history_(history), record_(record), result_(result) {
+  for (const Operation* write : record.writes) {
+    if (write->outcome == Outcome::kOk) acknowledged_.push_back(write->end);
+    if (write->outcome == Outcome::kUnknown) unknown_.push_back(write->start);
+  }
+  std::ranges::sort(acknowledged_);
+}
+
+bool KeyViolations::follows_unknown_write(const Operation& read) const {
+  // A paused or slow server can still work on a request after a later one was acknowledged.
+  constexpr Duration kStillInServer = std::chrono::seconds(30);
+  const auto acknowledged = std::ranges::upper_bound(acknowledged_, read.start);
+  if (acknowledged == acknowledged_.begin()) return false;
+  const auto unknown = std::ranges::lower_bound(unknown_, *std::prev(acknowledged) - kStillInServer);
+  return unknown != unknown_.end() && *unknown < read.end;
+}
+
+void KeyViolations::add_loss(const Operation& write, const Operation& missed_by) {
+  const Violation* const so_far = result_.violation(ViolationClass::kLost);
+  std::vector<QuotedOperation> story = {{"lost: ", &write}};
+  if (so_far == nullptr || so_far->count < kMostEvidence) story = when_vanished(history_, record_, write, missed_by);
+  // An element that no read ever showed needs no more than its line.
+  if (record_.holds_list() && story.size() == 2) story.pop_back();
+  Violation& lost = report_violation(result_, ViolationClass::kLost, history_, story);
+  if (follows_unknown_write(missed_by)) ++lost.after_unknown_write;
+}
+
+void KeyViolations::add_wrong_read(ViolationClass type, const std::vector<QuotedOperation>& operations) {
+  Violation& wrong = add_violation(result_, type, history_, operations);
+  if (follows_unknown_write(*operations.front().operation)) ++wrong.after_unknown_write;
+}
+
+void add_missed_writes(const History& history, const std::string& workload, const std::vector<StaleRead>& reads,
+                       Reads expected, ViolationClass type, CheckResult& result) {
+  std::map<std::uint64_t, std::vector<StaleRead>> by_key;
+  for (const StaleRead& one : reads) by_key[one.read->key].push_back(one);
+  CheckResult found;
+  for (const auto& [key, record] : records_by_key(history, workload)) {
+    KeyViolations violations(history, record, found);
+    std::unordered_set<const Operation*> lost;
+    std::unordered_set<std::optional<std::int64_t>> shown_instead;
+    for (const StaleRead& loss : losses_of_key(history, record, expected)) {
+      violations.add_loss(*loss.missed, *loss.read);
+      lost.insert(loss.missed);
+      if (!record.holds_list())
+        shown_instead.insert(loss.read->function == Function::kCas ? loss.read->expected : loss.read->value);
+    }
+    for (const StaleRead& one : by_key[key]) {
+      if (lost.contains(one.missed) || shown_instead.contains(one.read->value)) continue;
+      std::vector<QuotedOperation> story = {{"", one.read}};
+      if (one.missed != nullptr) story.push_back({"missed: ", one.missed});
+      violations.add_wrong_read(type, story);
+    }
+  }
+  merge_violations(result, found.violations);
+  if (const Violation* const lost = found.violation(ViolationClass::kLost))
+    result.summary +=
+        fmt::format("; {} acknowledged {} lost", lost->count, lost->count == 1 ? "write is" : "writes are");
+}
+
+}  // namespace chamber
