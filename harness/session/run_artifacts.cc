@@ -205,6 +205,9 @@ Result<std::vector<RunRecord::KnownDefect>> known_defects_of(const language::Pla
                                   .checks = *declared.checks,
                                   .about = *declared.about,
                                   .upstream = declared.upstream ? **declared.upstream : ""};
+    if (declared.classes) defect.classes = **declared.classes;
+    if (declared.log) defect.log = **declared.log;
+    defect.after_unknown_write = declared.after_unknown_write && **declared.after_unknown_write;
     defects.push_back(CHAMBER_TRY(with_version_that_ran(std::move(defect), engines)));
   }
   return defects;

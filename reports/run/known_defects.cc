@@ -3,10 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <fstream>
 #include <optional>
 
 #include "fixtures/servers/version.h"
-#include "harness/check/before_fault.h"
 #include "scenarios/language/scenario.h"
 
 namespace chamber {
@@ -39,18 +39,43 @@ std::string version_of_server(const std::string& server, const std::vector<RunRe
   return version;
 }
 
-bool explains(const KnownDefect& defect, const CheckResult& result) {
-  if (!defect.affected || result.judgement != Judgement::kFail || failed_before_fault(result)) return false;
-  return std::ranges::any_of(defect.checks,
-                             [&](const std::string& name) { return language::names_check(name, result.check); });
+bool is_its_failed_check(const KnownDefect& defect, const CheckResult& result) {
+  return result.judgement == Judgement::kFail && std::ranges::any_of(defect.checks, [&](const std::string& name) {
+           return language::names_check(name, result.check);
+         });
 }
 
-bool is_explained(const RunRecord& record, const CheckResult& result) {
-  return std::ranges::any_of(record.known_defects, [&](const KnownDefect& defect) { return explains(defect, result); });
+// Everything that the defect states must match.
+bool explains(const KnownDefect& defect, const Report& report, const CheckResult& result) {
+  if (!defect.affected || !is_its_failed_check(defect, result) || result.failed_before_fault) return false;
+  if (!defect.log.empty() && std::ranges::count(report.logged_defect_texts, defect.log) == 0) return false;
+  if (result.violations.empty()) return defect.classes.empty() && !defect.after_unknown_write;
+  return std::ranges::all_of(result.violations, [&](const Violation& found) {
+    return (defect.classes.empty() || std::ranges::count(defect.classes, to_string(found.type)) > 0) &&
+           (!defect.after_unknown_write || found.after_unknown_write == found.count);
+  });
 }
 
-bool is_reproduced(const KnownDefect& defect, const Verdict& verdict) {
-  return std::ranges::any_of(verdict.results, [&](const CheckResult& result) { return explains(defect, result); });
+bool is_explained(const Report& report, const CheckResult& result) {
+  return std::ranges::any_of(report.record.known_defects,
+                             [&](const KnownDefect& defect) { return explains(defect, report, result); });
+}
+
+bool is_reproduced(const KnownDefect& defect, const Report& report) {
+  return std::ranges::any_of(report.verdict.results,
+                             [&](const CheckResult& result) { return explains(defect, report, result); });
+}
+
+bool is_in_logs(const std::filesystem::path& folder, const std::string& text) {
+  std::error_code no_logs;
+  for (const auto& entry : std::filesystem::directory_iterator(folder / "logs", no_logs)) {
+    if (!entry.is_regular_file(no_logs)) continue;
+    std::ifstream file(entry.path(), std::ios::binary);
+    for (std::string line; std::getline(file, line);) {
+      if (line.find(text) != std::string::npos) return true;
+    }
+  }
+  return false;
 }
 
 bool has_deliberate_breakage(const RunRecord& record) {
@@ -75,11 +100,15 @@ DefectFinding finding_of(const KnownDefect& defect, const Report& report) {
     return finding(DefectOutcome::kVersionUnknown,
                    fmt::format("The run records no version of {}, so a known defect does not apply", defect.server));
   }
-  if (is_reproduced(defect, report.verdict)) {
+  if (is_reproduced(defect, report)) {
     return finding(DefectOutcome::kReproduced, "A check of a known defect failed on " + ran);
   }
-  if (defect.affected && std::ranges::any_of(report.verdict.results, failed_before_fault)) {
+  if (defect.affected && std::ranges::any_of(report.verdict.results, &CheckResult::failed_before_fault)) {
     return finding(DefectOutcome::kNotReproduced, "A known defect does not explain a failure before its fault");
+  }
+  const auto is_its_check = [&](const CheckResult& result) { return is_its_failed_check(defect, result); };
+  if (defect.affected && std::ranges::any_of(report.verdict.results, is_its_check)) {
+    return finding(DefectOutcome::kNotReproduced, "The failure does not match a known defect");
   }
   if (defect.affected) {
     return finding(DefectOutcome::kNotReproduced, "A known defect was not reproduced in this run on " + ran);
@@ -102,6 +131,14 @@ Result<KnownDefect> with_version_that_ran(KnownDefect defect, const std::vector<
   return defect;
 }
 
+std::vector<std::string> logged_defect_texts(const std::filesystem::path& folder, const RunRecord& record) {
+  std::vector<std::string> texts;
+  for (const KnownDefect& defect : record.known_defects) {
+    if (!defect.log.empty() && is_in_logs(folder, defect.log)) texts.push_back(defect.log);
+  }
+  return texts;
+}
+
 std::vector<DefectFinding> defect_findings(const Report& report) {
   std::vector<DefectFinding> findings;
   for (const KnownDefect& defect : report.record.known_defects) findings.push_back(finding_of(defect, report));
@@ -111,12 +148,12 @@ std::vector<DefectFinding> defect_findings(const Report& report) {
 std::string known_defect_of(const Report& report) {
   const RunRecord& record = report.record;
   const bool other_failure = std::ranges::any_of(report.verdict.results, [&](const CheckResult& result) {
-    return result.judgement == Judgement::kFail && !is_explained(record, result);
+    return result.judgement == Judgement::kFail && !is_explained(report, result);
   });
   if (other_failure || has_deliberate_breakage(record) || !conclude(report).reasons.empty()) return "";
   std::vector<std::string> descriptions;
   for (const KnownDefect& defect : record.known_defects) {
-    if (is_reproduced(defect, report.verdict)) descriptions.push_back(description_of(defect));
+    if (is_reproduced(defect, report)) descriptions.push_back(description_of(defect));
   }
   return fmt::format("{}", fmt::join(descriptions, "; "));
 }
@@ -124,7 +161,7 @@ std::string known_defect_of(const Report& report) {
 Verdict without_known_failures(const Report& report) {
   std::vector<CheckResult> results = report.verdict.results;
   for (CheckResult& result : results) {
-    if (is_explained(report.record, result)) result.judgement = Judgement::kInconclusive;
+    if (is_explained(report, result)) result.judgement = Judgement::kInconclusive;
   }
   return Verdict::of(std::move(results));
 }

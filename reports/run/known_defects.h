@@ -15,9 +15,13 @@ namespace chamber {
 [[nodiscard]] Result<RunRecord::KnownDefect> with_version_that_ran(RunRecord::KnownDefect defect,
                                                                    const std::vector<RunRecord::Engine>& engines);
 
+// For Report::logged_defect_texts.
+[[nodiscard]] std::vector<std::string> logged_defect_texts(const std::filesystem::path& folder,
+                                                           const RunRecord& record);
+
 enum class DefectOutcome : std::uint8_t {
   kReproduced,      // one of its checks failed on an affected version
-  kNotReproduced,   // none of its checks failed on an affected version
+  kNotReproduced,   // it explains no failed check, although the version is affected
   kPassesOutside,   // the run passed on a version that is not affected
   kNotApplicable,   // the run did not pass, and its version is not affected
   kVersionUnknown,  // the server did not run, or the run does not record its version

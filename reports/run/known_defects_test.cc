@@ -4,10 +4,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
 
 #include "harness/check/before_fault.h"
+#include "harness/history/test_files.h"
 #include "matrix/run/outcome.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/matrix/test_matrices.h"
@@ -188,6 +190,31 @@ TEST_F(ViolationsOfARun, IncludeANodeThatNeverCameBackAndALeakedSecret) {
   add_check("nodes recovered", Judgement::kFail);
   report_.record.secrets->found = {"the root token in report.html"};
   EXPECT_THAT(attempt().facts.violations, ElementsAre("nodes recovered", "no_secret_leaked"));
+}
+
+TEST_F(KnownDefects, ExplainOnlyWhatMatchesAllTheirConditions) {
+  declare("vault", ">=1.21", {"no_lost_acks"});
+  RunRecord::KnownDefect& defect = report_.record.known_defects.front();
+  defect.classes = {"lost"};
+  defect.after_unknown_write = true;
+  std::vector<Violation>& found = add_check("no_lost_acks vault.register", Judgement::kFail).violations;
+  EXPECT_EQ(known_defect_of(report_), "");
+  found = {{.type = ViolationClass::kDuplicated, .count = 2, .after_unknown_write = 2}};
+  EXPECT_EQ(known_defect_of(report_), "");
+  found = {{.type = ViolationClass::kLost, .count = 2, .after_unknown_write = 1}};
+  EXPECT_THAT(defect_findings(report_).front().text, HasSubstr("does not match"));
+  EXPECT_EQ(attempt().status, Status::kFailed);
+  found.front().after_unknown_write = 2;
+  EXPECT_EQ(attempt().status, Status::kKnownDefect);
+
+  defect.log = "undoing the write";
+  const TestFolder folder;
+  std::filesystem::create_directory(folder / "logs");
+  for (const bool logged : {false, true}) {
+    std::ofstream(folder / "logs/vault-0.vault.log") << (logged ? "WARN undoing the write\n" : "INFO started\n");
+    add_history(test_history(), folder / "", report_);
+    EXPECT_EQ(known_defect_of(report_).empty(), !logged);
+  }
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
 #include "reports/run/failure_time.h"
+#include "reports/run/known_defects.h"
 
 namespace chamber {
 namespace {
@@ -57,6 +58,11 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   TimelineBuilder builder;
   for (const Operation& operation : history.operations) builder.add(operation);
   report.timeline = builder.finish(history);
+  for (WorkloadTimeline& workload : report.timeline.workloads) {
+    workload.probes = static_cast<std::uint64_t>(
+        std::ranges::count(history.probes, history.find_name(workload.name).value_or(0), &Operation::workload));
+  }
+  report.logged_defect_texts = logged_defect_texts(folder, report.record);
   report.errors = error_examples(history);
   add_outage_spans(history, folder, report);
   report.risks = risk_sentences(history, report);

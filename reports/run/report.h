@@ -25,6 +25,7 @@ struct Report {
   // Of a team's own services; see reports/answer/service_risks.h.
   std::string risks = {};
   std::string overload = {};
+  std::vector<std::string> logged_defect_texts = {};  // the `log` texts of known defects that a server did log
 };
 
 // Names inside a run folder.

@@ -151,7 +151,11 @@ Shape<RunRecord::KnownDefect> known_defect_shape() {
       .required("about", &K::about, any_text(), "")
       .required("upstream", &K::upstream, any_text(), "")
       .required("ran", &K::ran, any_text(), "The server's version in this run; empty when it is not known.")
-      .required("affected", &K::affected, flag(), "The version that ran is one of the affected ones.");
+      .required("affected", &K::affected, flag(), "The version that ran is one of the affected ones.")
+      .optional("classes", &K::classes, texts(), "The classes of violation that it explains; empty: any.")
+      .optional("log", &K::log, any_text(), "A text that a server must have logged.")
+      .optional("after_unknown_write", &K::after_unknown_write, flag(),
+                "It explains only what follows a write with an unknown outcome.");
 }
 
 Shape<RunRecord> make_shape() {

@@ -124,6 +124,10 @@ struct RunRecord {
     std::string upstream = {};  // "minio/minio#18395"; may be empty
     std::string ran = {};       // the server's version in this run; empty: not known
     bool affected = false;      // `ran` is one of `versions`
+    // Further conditions, as in the scenario. Empty or false: none.
+    std::vector<std::string> classes = {};
+    std::string log = {};
+    bool after_unknown_write = false;
   };
 
   // A setting of a built-in server that is not upstream's default.
