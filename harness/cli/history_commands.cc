@@ -82,12 +82,14 @@ Result<int> judge_run(const JudgeCommandOptions& options) {
   if (options.has_memory_limit) std::fputs("warning: --memory-limit applies only with --model\n", stderr);
   Report report = CHAMBER_TRY(load_report(options.path));
   const auto checks = CHAMBER_TRY(checks_of(plan, CHAMBER_TRY(load_budgets(options.path, report.verdict)), {}));
-  Verdict again = run_checks(CHAMBER_TRY(load_history(options.path / kHistoryFile)), checks);
+  const History history = CHAMBER_TRY(load_history(options.path / kHistoryFile));
+  Verdict again = run_checks(history, checks);
   for (CheckResult& result : report.verdict.results) {
     if (result.check == kNoSecretLeaked || result.check == kLeftAsFound || result.check == kFaultsInjected)
       again.results.push_back(std::move(result));
   }
   report.verdict = Verdict::of(std::move(again.results));
+  add_history(history, options.path, report);  // what it shows depends on the verdict
   if (!options.html.empty()) {
     report.logs = logs_of_failure(options.path, report);
     CHAMBER_CHECK(write_html(report, options.html));

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "reports/answer/data_loss.h"
 #include "reports/answer/diagnosis.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
 
 namespace chamber {
@@ -19,12 +21,29 @@ std::string first_sentences(const std::vector<std::string>& sentences) {
   return text;
 }
 
+bool is_counted_loss(const Symptom& symptom) {
+  return symptom.kind == ViolationClass::kLost && symptom.violation != nullptr;
+}
+
+// Lost data comes first, also if it is not the reason for the verdict. A loss within an RPO is the scenario's purpose.
+std::string headline_with_loss(const Report& report, std::string headline) {
+  for (const Symptom& loss : losses_of(report.verdict)) {
+    if (is_check_of_kind(*loss.check, "lost_since") && report.record.substrate != "attached") continue;
+    if (headline.find(loss.text) == std::string::npos) headline.insert(0, loss.text + " ");
+    add_sentence(headline, other_clients_warning(report, loss));
+    break;
+  }
+  return headline;
+}
+
 std::string data_sentences(const Verdict& verdict) {
+  std::string text;
+  for (const Symptom& loss : losses_of(verdict)) add_sentence(text, loss_details(loss));
   std::vector<std::string> found;
   for (const Symptom& symptom : symptoms_of(verdict)) {
-    if (symptom.is_of_data()) found.push_back(symptom.text);
+    if (symptom.is_of_data() && !is_counted_loss(symptom)) found.push_back(symptom.text);
   }
-  std::string text = first_sentences(found);
+  add_sentence(text, first_sentences(found));
   add_sentence(text, intact_data_sentences(verdict));
   if (!text.empty()) return text;
   return std::ranges::any_of(verdict.results, is_check_of_data) ? "No enforced check confirmed that the data is intact."
@@ -42,9 +61,10 @@ std::string further_failures(const Verdict& verdict) {
 }
 
 std::string tolerated_sentences(const Verdict& verdict) {
-  const std::vector<Symptom> symptoms = tolerated_symptoms_of(verdict);
-  if (symptoms.empty()) return "";
-  return symptoms.front().text + as_sentence(" Reason: " + symptoms.front().check->not_enforced);
+  for (const Symptom& symptom : tolerated_symptoms_of(verdict)) {
+    if (!is_counted_loss(symptom)) return symptom.text + as_sentence(" Reason: " + symptom.check->not_enforced);
+  }
+  return "";
 }
 
 std::string undecided_sentences(const Verdict& verdict, const std::string& headline) {
@@ -69,7 +89,7 @@ std::string installation_sentences(const RunRecord& record) {
 
 RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, const std::string& test) {
   const RunDiagnosis diagnosis = diagnose_run(report, conclusion);
-  RunAnswer answer{diagnosis.headline, {}, diagnosis.command};
+  RunAnswer answer{headline_with_loss(report, diagnosis.headline), {}, diagnosis.command};
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty() && answer.headline.find(text) == std::string::npos) answer.lines.push_back({label, text});
   };
@@ -82,9 +102,9 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Data", data_sentences(report.verdict));
   add("Errors", error_sentences(report));
   add("Also failed", further_failures(report.verdict));
-  if (conclusion.judgement != Judgement::kFail) {
-    add("Not enforced", tolerated_sentences(report.verdict));
-  }
+  for (const Symptom& symptom : degradations_of(report.verdict)) add("Degraded", symptom.text);
+  add("Not enforced", tolerated_sentences(report.verdict));
+  add("Limits", scaled_limits_sentence(report));
   add("Undecided", undecided_sentences(report.verdict, answer.headline));
   add("Likely cause", diagnosis.cause);
   if (const std::size_t changed = report.record.changed_defaults.size(); changed > 0) {

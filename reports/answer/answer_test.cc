@@ -1,9 +1,11 @@
-// The answer reads the checks' summaries, so these tests run the real checks.
 #include "reports/answer/answer.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
+#include "harness/check/judge.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/run_facts.h"
@@ -11,6 +13,9 @@
 #include "harness/check/safety/rollback.h"
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/service/outage.h"
+#include "matrix/run/outcome.h"
+#include "reports/run/failure_time.h"
+#include "reports/run/html_parts.h"
 #include "reports/run/needs_person.h"
 #include "reports/run/render.h"
 #include "reports/run/test_runs.h"
@@ -173,6 +178,8 @@ TEST(Answer, LostWritesComeBeforeTheStaleReadsThatFollowFromThem) {
   EXPECT_EQ(answer_of(report).headline, "1 acknowledged write of shop.orders was lost.");
   EXPECT_EQ(answer_of(report).command, "");
   report.plan.by_path["stack.postgres.replication"] = "asynchronous";
+  EXPECT_EQ(answer_of(report).command, "") << "replication does not matter without a failover";
+  report.timeline.roles = {{"postgres.primary", "postgres-0", 0, 6}, {"postgres.primary", "postgres-1", 9, 30}};
   report.record.command += " --set stack.postgres.replication=asynchronous";
   EXPECT_EQ(answer_of(report).command, "chamber run shop --set stack.postgres.replication=synchronous");
 }
@@ -281,6 +288,90 @@ TEST(Answer, TheOutageOfOneKindIsCountedWhole) {
   const Report report = judged_report(history, {outage_checked(history, 6)});
   EXPECT_THAT(answer_of(report).headline, HasSubstr("down for 8.2 s"));
   EXPECT_THAT(answer_line(report, "Downtime"), HasSubstr("down for 8.2 s"));
+}
+
+TEST(Answer, DoesNotDependOnTheWordsOfTheChecks) {
+  const auto facts = [](const Report& report) {
+    const FailureTime time = failure_time(report.verdict, report.timeline).value_or(FailureTime{});
+    EXPECT_TRUE(time.in_evidence);
+    std::string text = fmt::format("{} {} {}", answer_of(report).headline, time.from_s, time.until_s);
+    for (const RunAnswer::Line& line : answer_of(report).lines) text += line.text;
+    for (const CheckResult& check : report.verdict.results) text += html::drawing(check, {});
+    return text + matrix::attempt_from_result(nlohmann::json::parse(render_json(report)), "").value().cause;
+  };
+  for (const History& history : {appends_with(3, 2), appends_with(0, 2), appends_with(0, 0)}) {
+    Report report = judged_report(
+        history, {outage_checked(history, 2), check_no_stale_reads(history, "shop.orders"), acks_checked(history)});
+    const std::string expected = facts(report);
+    for (CheckResult& check : report.verdict.results) {
+      check.summary = "after 99 lost, not back at 1.000000s; the cause may be the machine";
+      std::ranges::fill(check.evidence, "broken at 2.000000s");
+    }
+    report.verdict = verdict_from_json(to_json(report.verdict)).value();
+    EXPECT_EQ(facts(report), expected);
+  }
+}
+
+TEST(Answer, AMatrixKeepsLossesApartFromDuplicates) {
+  const auto cause = [](const History& history) {
+    const Report report = judged_report(history, {acks_checked(history)});
+    return matrix::attempt_from_result(nlohmann::json::parse(render_json(report)), "").value().cause;
+  };
+  EXPECT_EQ(cause(appends_with(7, 0)), "no_lost_acks shop.orders: lost");
+  EXPECT_EQ(cause(appends_with(0, 9)), "no_lost_acks shop.orders: duplicated");
+}
+
+TEST(Answer, ALossThatIsNotEnforcedComesBeforeAFailedLimit) {
+  const History history = appends_with(3, 0);
+  std::vector<Check> checks = {{"outage shop.orders", [](const History& one) { return outage_checked(one, 2); }},
+                               {"no_lost_acks shop.orders", acks_checked}};
+  checks[1].not_enforced = "replication is asynchronous";
+  Report report = judged_report(history, run_checks(history, checks).results);
+  EXPECT_THAT(answer_of(report).headline,
+              AllOf(StartsWith("3 acknowledged writes of shop.orders were lost. shop.orders was down"),
+                    Not(HasSubstr("other clients"))));
+  EXPECT_THAT(answer_line(report, "Data"), AllOf(HasSubstr("lost 3 of 88"), HasSubstr("replication is asynchronous")));
+  report.record.substrate = "attached";
+  report.timeline.origin_wall = "2026-11-21T12:00:00Z";
+  EXPECT_THAT(answer_of(report).headline, HasSubstr("other clients wrote from about 2026-11-21 12:00:00 to 12:00:0"));
+}
+
+TEST(Answer, AModelCountsItsLossToo) {
+  const Check check = judge_of({.model = "no-lost-acks", .workload = "shop.orders"}).value();
+  EXPECT_THAT(verdict_lines(run_checks(appends_with(3, 0), {&check, 1})),
+              AllOf(HasSubstr("shop.orders lost 3 of"), Not(HasSubstr("did not check"))));
+}
+
+TEST(Answer, ALossWithoutACrashOrAFailoverBlamesNeither) {
+  History history = appends_with(3, 0);
+  for (Event& event : history.events) event.subject = "delay shop-0";
+  const Report report = judged_report(history, {check_no_stale_reads(history, "shop.orders")});
+  EXPECT_EQ(answer_of(report).headline, "3 acknowledged writes of shop.orders were lost.");
+  EXPECT_EQ(answer_line(report, "Likely cause"), "");
+  EXPECT_THAT(answer_line(report, "Data"), Not(HasSubstr("stale")));
+}
+
+TEST(Answer, AServiceThatStayedSlowNeedsFixing) {
+  Report report = test_report();
+  CheckResult& restored = report.verdict.results.back();
+  restored.check = "service restored vault.register";
+  restored.violations = {{.type = ViolationClass::kSlow, .count = 1, .detail = "1.5 s instead of 4 ms"}};
+  EXPECT_EQ(answer_of(report).headline, "Every check passed, but vault.register stayed slow: 1.5 s instead of 4 ms.");
+  EXPECT_THAT(answer_line(report, "Next step"), Not(HasSubstr("Nothing needs fixing")));
+}
+
+TEST(Answer, CountsProbesAndQuotesALongError) {
+  History history = test_slow_history();
+  Operation probe = history.operations.at(30);
+  probe.function = Function::kConnect;
+  probe.error = history.intern("certificate expired");
+  history.probes.assign(40, probe);
+  history.events.push_back({probe.start, EventKind::kNote, "first failure of shop.orders: certificate expired",
+                            "GET /\n" + std::string(150, 'x') + " the reason\n"});
+  const Report report = judged_report(history, {});
+  EXPECT_THAT(answer_line(report, "Test"), HasSubstr("120 requests and 40 probes"));
+  EXPECT_THAT(answer_line(report, "Errors"),
+              AllOf(HasSubstr("32 requests and 40 probes"), HasSubstr("certificate expired"), HasSubstr("the reason")));
 }
 
 }  // namespace

@@ -6,12 +6,15 @@
 #include <cmath>
 
 #include "harness/document/quantity.h"
+#include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/evidence/cycle_risk.h"
 #include "reports/evidence/outage_spans.h"
+#include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
+#include "reports/outage/advice.h"
 #include "reports/run/known_defects.h"
-#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -40,54 +43,48 @@ std::string doubled_duration(const PlanValues& plan) {
   return duration ? fmt::format(" --set duration={:.0f}s", std::ceil(2 * seconds(*duration))) : "";
 }
 
-std::string downtime_advice(const Report& report) {
-  const WorkloadTimeline* const workload = leading_workload(report);
-  const OutageSpan* const longest = workload == nullptr ? nullptr : longest_outage(*workload);
-  return longest == nullptr ? "" : parts_advice(longest->parts);
-}
-
-// Whether the setting belongs to the workload's component, or to one that it needs. A team's service may need any.
-bool can_affect(std::string_view setting, const std::string& workload) {
-  const auto* const component = language::standard_vocabulary().component(workload.substr(0, workload.find('.')));
-  if (component == nullptr || component->declaration) return true;
-  const auto has_it = [&](const std::string& name) { return setting.starts_with("stack." + name + "."); };
-  return has_it(component->name) || std::ranges::any_of(component->needs, has_it);
-}
-
-// The stack's own setting, where one explains lost writes of this workload.
-void blame_durability_setting(const Report& report, const std::string& workload, RunDiagnosis& diagnosis) {
-  struct Unsafe {
-    const char* path;
-    const char* value;
-    const char* safe;
-  };
-  for (const Unsafe& unsafe :
-       {Unsafe{"stack.postgres.replication", "asynchronous", "synchronous"},
-        Unsafe{"stack.postgres.synchronous_commit", "off", "on"},
-        Unsafe{"stack.postgres.synchronous_commit", "local", "on"}, Unsafe{"stack.postgres.fsync", "false", "true"}}) {
-    if (report.plan.at(unsafe.path) != unsafe.value || !can_affect(unsafe.path, workload)) continue;
-    diagnosis.cause =
-        fmt::format("{} is {}, so PostgreSQL acknowledges a commit before it is safe.", unsafe.path, unsafe.value);
-    diagnosis.next = fmt::format("Set {} to {} and run again.", unsafe.path, unsafe.safe);
-    diagnosis.command = command_with(report, fmt::format(" --set {}={}", unsafe.path, unsafe.safe));
-    const std::string replaced = fmt::format(" --set {}={}", unsafe.path, unsafe.value);
-    if (const std::size_t at = diagnosis.command.find(replaced); at != std::string::npos)
-      diagnosis.command.erase(at, replaced.size());
-    return;
+// The run's command with these values instead of the ones that it had.
+std::string command_setting(const Report& report, const std::vector<std::string>& overrides) {
+  std::string arguments;
+  for (const std::string& one : overrides) arguments += " --set " + one;
+  std::string command = command_with(report, arguments);
+  for (const std::string& one : overrides) {
+    const std::string argument = " --set " + one.substr(0, one.find('=') + 1);
+    if (const std::size_t at = command.find(argument); at != command.rfind(argument))
+      command.erase(at, command.find(' ', at + argument.size()) - at);
   }
+  return command;
 }
 
-std::string outage_remedy(const Report& report, const CheckResult& check) {
+// The outage that made a check fail, which need not be the longest. Null if the check names none.
+const OutageSpan* deciding_outage(const Report& report, const Symptom& symptom) {
   const WorkloadTimeline* const workload = leading_workload(report);
-  if (workload == nullptr || workload->outages.empty() || !check.budget) return "";
-  // A check of reads or writes alone need not have failed on the longest outage.
-  const OutageSpan& outage = *std::ranges::min_element(
-      workload->outages, {}, [&](const OutageSpan& one) { return std::abs(one.length_s() - check.budget->observed); });
-  const std::string advice = parts_advice(outage.parts);
-  if (!advice.empty()) return advice + " Change that first.";
-  return fmt::format(
-      "chamber found no setting that explains this outage. Read the errors and the server logs from {:.1f} s on.",
-      outage.start_s);
+  const Violation* const down = symptom.violation;
+  if (workload == nullptr || workload->outages.empty() || down == nullptr || !down->from || !down->until)
+    return nullptr;
+  const auto overlap_s = [from_s = seconds(*down->from), until_s = seconds(*down->until)](const OutageSpan& one) {
+    return std::min(one.end_s, until_s) - std::max(one.start_s, from_s);
+  };
+  const OutageSpan& outage = *std::ranges::max_element(workload->outages, {}, overlap_s);
+  return overlap_s(outage) > 0 ? &outage : nullptr;
+}
+
+RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
+  if (symptom.kind == ViolationClass::kLost && symptom.violation != nullptr && symptom.next.empty()) {
+    const LossAdvice advice = loss_advice(report, symptom);
+    return {symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
+  }
+  const OutageSpan* const outage =
+      is_check_of_kind(*symptom.check, "outage") ? deciding_outage(report, symptom) : nullptr;
+  if (outage == nullptr) return {symptom.text, symptom.cause, symptom.next};
+  const OutageAdvice advice = outage_advice(report, *outage);
+  RunDiagnosis diagnosis{symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
+  if (diagnosis.next.empty()) {
+    diagnosis.next = fmt::format(
+        "chamber found no setting that explains this outage. Read the errors and the server logs from {:.1f} s on.",
+        outage->start_s);
+  }
+  return diagnosis;
 }
 
 RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion) {
@@ -101,10 +98,7 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
     return diagnosis;
   }
   const Symptom& gravest = symptoms.front();
-  RunDiagnosis diagnosis{gravest.text, gravest.cause, gravest.next};
-  if (gravest.kind == Symptom::Kind::kLost)
-    blame_durability_setting(report, subject_of_check(*gravest.check), diagnosis);
-  if (is_check_of_kind(*gravest.check, "outage")) diagnosis.next = outage_remedy(report, *gravest.check);
+  RunDiagnosis diagnosis = diagnose_symptom(report, gravest);
   if (diagnosis.next.empty()) {
     diagnosis.next =
         fmt::format("Read the evidence of \"{}\", then the server logs of that time.", gravest.check->check);
@@ -120,11 +114,9 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
   return diagnosis;
 }
 
-// The first inconclusive check whose summary has one of these phrases.
-const CheckResult* undecided_check(const Verdict& verdict, std::initializer_list<std::string_view> phrases) {
+const CheckResult* undecided_check(const Verdict& verdict, Undecided reason) {
   for (const CheckResult& check : verdict.results) {
-    const auto is_said = [&](std::string_view phrase) { return check.summary.find(phrase) != std::string::npos; };
-    if (check.judgement == Judgement::kInconclusive && std::ranges::any_of(phrases, is_said)) return &check;
+    if (check.judgement == Judgement::kInconclusive && check.undecided == reason) return &check;
   }
   return nullptr;
 }
@@ -153,28 +145,38 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
   if (!conclusion.reasons.empty()) {
     return {as_sentence(conclusion.reasons.front()), "", "Remove that cause and run again.", again};
   }
-  if (undecided_check(verdict, {"clock jumped"}) != nullptr) {
+  if (undecided_check(verdict, Undecided::kClockJumped) != nullptr) {
     return {"The machine's clock jumped, so the recorded times are unreliable.", "", "Run again.", again};
   }
-  if (undecided_check(verdict, {"may be the machine"}) != nullptr) {
+  if (undecided_check(verdict, Undecided::kMachineBusy) != nullptr) {
     return diagnose_overload(report, "The cell needs more CPU than it got",
                              "Stop other work, use a machine with more CPUs, or lower the rate.");
   }
-  if (undecided_check(verdict, {"too few clients"}) != nullptr) {
+  if (undecided_check(verdict, Undecided::kTooFewClients) != nullptr) {
     return diagnose_overload(report, "The load had too few clients", "Raise the load's `clients`, or lower its rate.");
   }
-  if (undecided_check(verdict, {"faults are proven"}) != nullptr) return diagnose_unproven_fault(report);
-  if (const CheckResult* const check = undecided_check(verdict, {"load ended", "too few to judge", "long enough"});
-      check != nullptr && !check->summary.starts_with("0 ")) {
+  if (undecided_check(verdict, Undecided::kFaultNotProven) != nullptr) return diagnose_unproven_fault(report);
+  if (const CheckResult* const check = undecided_check(verdict, Undecided::kTooShort)) {
     return {as_sentence(fmt::format("The run was too short to decide \"{}\": {}", check->check, check->summary)), "",
             "Run for longer. If the service does not work then either, treat that as a failure.",
             command_with(report, doubled_duration(report.plan))};
   }
-  if (const CheckResult* const check = undecided_check(verdict, {""})) {
+  if (const CheckResult* const check = undecided_check(verdict, Undecided::kOther)) {
     return {as_sentence(fmt::format("The check \"{}\" could not decide: {}", check->check, check->summary)), "",
             "Read its evidence, remove the cause and run again.", again};
   }
   return {"No checks ran.", "", "Add a check to the scenario."};
+}
+
+// For a run in which no check found anything.
+std::string next_step_of_pass(const Report& report) {
+  const auto is_rolled_back = [](const CheckResult& check) { return !check.rolled_back_by.empty(); };
+  if (!losses_of(report.verdict).empty() || std::ranges::any_of(report.verdict.results, is_rolled_back))
+    return "Decide whether you can afford to lose the writes that this scenario allows to be lost.";
+  if (!scaled_limits_sentence(report).empty()) return "To test your own objective, write it as the check's limit.";
+  if (!report.overload.empty()) return "Remove the overload and run again.";
+  const std::string risk = cycle_risk_sentence(report);
+  return risk.empty() ? "Nothing needs fixing." : risk;
 }
 
 RunDiagnosis diagnose_pass(const Report& report) {
@@ -183,11 +185,15 @@ RunDiagnosis diagnose_pass(const Report& report) {
   }
   if (const std::vector<Symptom> tolerated = tolerated_symptoms_of(report.verdict); !tolerated.empty()) {
     const Symptom& gravest = tolerated.front();
-    return {"Every enforced check passed, but one that is not enforced found a problem.", gravest.cause,
+    return {"Every enforced check passed, but one that is not enforced found a problem. " + gravest.text,
+            diagnose_symptom(report, gravest).cause,
             fmt::format("If that is not acceptable, list \"{}\" under `checks`.", gravest.check->check)};
   }
+  if (const std::vector<Symptom> degraded = degradations_of(report.verdict); !degraded.empty()) {
+    return {"Every check passed, but " + degraded.front().text, "", degraded.front().next};
+  }
   const WorkloadTimeline* const workload = leading_workload(report);
-  RunDiagnosis diagnosis{"Every check passed.", "", "Nothing needs fixing."};
+  RunDiagnosis diagnosis{"Every check passed.", "", next_step_of_pass(report)};
   if (workload == nullptr || workload->ok == 0) return diagnosis;
   const OutageSpan* const longest = longest_outage(*workload);
   if (longest == nullptr) return {"Every check passed, and clients saw no outage.", "", diagnosis.next};
@@ -200,7 +206,7 @@ RunDiagnosis diagnose_pass(const Report& report) {
                                                          check.budget && check.budget->limit >= longest->length_s());
   });
   if (!is_limited) diagnosis.next = "No `outage` check limits this downtime. Add one if it matters.";
-  add_sentence(diagnosis.next, downtime_advice(report));
+  add_sentence(diagnosis.next, outage_advice(report, *longest).cause);
   return diagnosis;
 }
 

@@ -25,10 +25,6 @@ std::string spoken_list(std::vector<std::string> items) {
   return fmt::format("{} and {}", fmt::join(items, ", "), last);
 }
 
-bool is_leading_role(const std::string& role) {
-  return role.ends_with(".leader") || role.ends_with(".primary");
-}
-
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
   const std::string kind = fault.name.substr(0, fault.name.find(' '));
   const ActionDefinition* const known = find_fault(kind);
@@ -74,15 +70,9 @@ std::string failover_sentences(const Timeline& timeline) {
 }
 
 // Many requests can succeed during an outage of some keys, clients or kinds of operation.
-std::string extent_of_outage(const WorkloadTimeline& workload, const OutageSpan& outage) {
-  std::uint64_t ok = 0;
-  std::uint64_t all = 0;
-  for (std::size_t i = 0; i < workload.bins.size(); ++i) {
-    const double from_s = workload.first_s + workload.bin_s * static_cast<double>(i);
-    if (from_s < outage.start_s || from_s + workload.bin_s > outage.end_s) continue;
-    ok += workload.bins[i].ok;
-    all += workload.bins[i].ok + workload.bins[i].fail + workload.bins[i].unknown;
-  }
+std::string extent_of_outage(const OutageSpan& outage) {
+  const std::uint64_t ok = outage.succeeded;
+  const std::uint64_t all = outage.requests;
   if (!outage.only.empty()) return outage.only == "connect" ? " (new connections)" : " (" + outage.only + " requests)";
   if (all == 0 || 4 * ok < all) return "";
   return ok == all ? " (requests were answered late)"
@@ -97,7 +87,7 @@ std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& 
     text += fmt::format("{} times, {} in total, the longest ", workload.outages.size(), seconds_text(total_s));
   }
   text += fmt::format("for {}{}", longest.recovered ? "" : "at least ", seconds_text(longest.length_s()));
-  text += extent_of_outage(workload, longest);
+  text += extent_of_outage(longest);
   if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty()) text += ": " + parts;
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }
@@ -107,9 +97,9 @@ bool is_verified(const Verdict& verdict, const std::string& workload, std::strin
   bool verified = false;
   for (const CheckResult& check : verdict.results) {
     if (subject_of_check(check) != workload) continue;
+    if (check.violation(ViolationClass::kLost) != nullptr) return false;
     if (!is_check_of_kind(check, kind) && !is_check_of_kind(check, "linearizable")) continue;
-    // "after vault.restore: …": the check left out the writes that the restore took back.
-    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || check.summary.starts_with("after ")) {
+    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || !check.rolled_back_by.empty()) {
       return false;
     }
     verified = true;
@@ -119,6 +109,10 @@ bool is_verified(const Verdict& verdict, const std::string& workload, std::strin
 
 }  // namespace
 
+bool is_leading_role(const std::string& role) {
+  return role.ends_with(".leader") || role.ends_with(".primary");
+}
+
 void add_sentence(std::string& text, const std::string& sentence) {
   if (!text.empty() && !sentence.empty()) text += ' ';
   text += sentence;
@@ -126,14 +120,17 @@ void add_sentence(std::string& text, const std::string& sentence) {
 
 std::string test_sentences(const Timeline& timeline) {
   std::uint64_t requests = 0;
+  std::uint64_t probes = 0;
   std::vector<std::string> names;
   for (const WorkloadTimeline& workload : timeline.workloads) {
     requests += workload.operations();
+    probes += workload.probes;
     names.push_back(workload.name);
   }
   std::string text = "chamber sent no load.";
   if (requests > 0) {
-    text = fmt::format("chamber sent {} to {} in {}.", plural(requests, "request"),
+    text = fmt::format("chamber sent {}{} to {} in {}.", plural(requests, "request"),
+                       probes == 0 ? "" : " and " + plural(probes, "probe"),
                        names.size() > kMostNamed ? plural(names.size(), "workload") : spoken_list(names),
                        seconds_text(timeline.until_s - timeline.from_s));
   }
@@ -161,14 +158,21 @@ std::string downtime_sentences(const Report& report) {
 
 std::string error_sentences(const Report& report) {
   if (report.errors.empty()) return "";
-  std::uint64_t failed = 0;
-  for (const ErrorExample& example : report.errors) failed += example.count;
+  std::uint64_t requests = 0;
+  std::uint64_t probes = 0;
+  for (const ErrorExample& example : report.errors) {
+    requests += example.count - example.probes;
+    probes += example.probes;
+  }
+  std::vector<std::string> failed;
+  if (requests > 0) failed.push_back(plural(requests, "request"));
+  if (probes > 0) failed.push_back(plural(probes, "probe") + " on a new connection");
   const ErrorExample& commonest = report.errors.front();
-  std::string text = fmt::format("{} failed or got no answer. The commonest error was \"{}\" ({})",
-                                 plural(failed, "request"), commonest.error, count_text(commonest.count));
-  // A long answer is left to the section on errors.
-  if (commonest.exchange.size() > 1 && utf8::length(commonest.exchange[1]) <= 90) text += ": " + commonest.exchange[1];
-  return as_sentence(text.substr(0, text.find_last_not_of(' ') + 1));
+  std::string text = fmt::format("{} failed or got no answer. The commonest error was \"{}\" ({})", spoken_list(failed),
+                                 utf8::shortened(commonest.error, 100), count_text(commonest.count));
+  if (commonest.exchange.size() < 2) return text + ".";
+  const std::string& answer = commonest.exchange[1];
+  return text + ": " + as_sentence(answer.substr(0, answer.find_last_not_of(' ') + 1));
 }
 
 std::string intact_data_sentences(const Verdict& verdict) {
@@ -188,7 +192,8 @@ std::string intact_data_sentences(const Verdict& verdict) {
       const bool fresh = is_verified(verdict, workload, "no_stale_reads");
       by_claim[fresh ? "No data was lost and no read was stale" : "No data was lost"].push_back(workload);
     } else if (all_passed) {
-      const bool restored = checks.front()->summary.starts_with("after ");
+      const bool restored =
+          std::ranges::any_of(checks, [](const CheckResult* one) { return !one->rolled_back_by.empty(); });
       by_claim[restored ? "Apart from the writes that the restore took back, every check of data passed"
                         : "Every check of data passed"]
           .push_back(workload);

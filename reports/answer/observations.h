@@ -17,6 +17,8 @@ namespace chamber {
 // The workload of the gravest failed check, or else the one that suffered most. Null without a workload.
 [[nodiscard]] const WorkloadTimeline* leading_workload(const Report& report);
 
+[[nodiscard]] bool is_leading_role(const std::string& role);
+
 // Joins with a space.
 void add_sentence(std::string& text, const std::string& sentence);
 

@@ -7,7 +7,6 @@
 #include "chaos/fault.h"
 #include "harness/document/quantity.h"
 #include "reports/answer/observations.h"
-#include "reports/answer/symptoms.h"
 #include "reports/format/figures.h"
 
 namespace chamber {
@@ -66,11 +65,9 @@ std::string retry_sentence(const History& history, const std::string& name, cons
 
 // A retry that succeeds within the load's timeout leaves no unknown outcome, only its duplicate.
 bool has_duplicated_writes(const Verdict& verdict, const std::string& name) {
-  const auto is_duplicate = [&](const Symptom& symptom) {
-    return symptom.kind == Symptom::Kind::kDuplicated && subject_of_check(*symptom.check) == name;
-  };
-  return std::ranges::any_of(symptoms_of(verdict), is_duplicate) ||
-         std::ranges::any_of(tolerated_symptoms_of(verdict), is_duplicate);
+  return std::ranges::any_of(verdict.results, [&](const CheckResult& check) {
+    return check.subject() == name && check.violation(ViolationClass::kDuplicated) != nullptr;
+  });
 }
 
 // Successful reads that began less than `lag` after a write of their key began, and after it was acknowledged.

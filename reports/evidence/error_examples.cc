@@ -15,6 +15,7 @@ ErrorExample example_of(const History& history, const std::vector<const Operatio
   example.workload = history.name(failed.front()->workload);
   example.error = history.name(failed.front()->error);
   example.count = failed.size();
+  example.probes = static_cast<std::uint64_t>(std::ranges::count(failed, Function::kConnect, &Operation::function));
   example.operation = history.describe(*failed.front());
   const auto note =
       std::ranges::find(history.events, load::first_failure_subject(example.workload, example.error), &Event::subject);
@@ -32,9 +33,11 @@ ErrorExample example_of(const History& history, const std::vector<const Operatio
 
 std::vector<ErrorExample> error_examples(const History& history) {
   std::map<std::pair<std::uint16_t, std::uint16_t>, std::vector<const Operation*>> classes;
-  for (const Operation& operation : history.operations) {
-    if (operation.final || served(history, operation)) continue;
-    classes[{operation.workload, operation.error}].push_back(&operation);
+  for (const auto* operations : {&history.operations, &history.probes}) {
+    for (const Operation& operation : *operations) {
+      if (!operation.final && !served(history, operation))
+        classes[{operation.workload, operation.error}].push_back(&operation);
+    }
   }
   std::vector<ErrorExample> examples;
   for (const auto& [key, failed] : classes) examples.push_back(example_of(history, failed));

@@ -9,35 +9,11 @@
 #include "harness/net/http/http.h"
 #include "harness/net/http/http_server.h"
 #include "reports/evidence/changed_defaults.h"
-#include "reports/evidence/violation.h"
 #include "reports/run/render.h"
 #include "reports/run/test_runs.h"
 
 namespace chamber {
 namespace {
-
-TEST(Violation, ReadsBackTheOperationsThatEvidenceQuotes) {
-  Random random(1);
-  const History history = test_slow_history();
-  for (int round = 0; round < 500; ++round) {
-    Operation operation = history.operations[random.below(history.operations.size())];
-    operation.process = static_cast<std::uint32_t>(random.below(100'000));
-    operation.function = static_cast<Function>(random.below(8));
-    operation.value = round;
-    if (random.chance(0.2)) operation.end = kNever;
-    CheckResult check;
-    check.judgement = Judgement::kFail;
-    check.evidence = {"lost: " + history.describe(operation)};
-    const std::vector<Bar> bars = violation_bars(check);
-    ASSERT_EQ(bars.size(), 1U) << check.evidence[0];
-    EXPECT_EQ(bars[0].label, "lost: " + history.call(operation));
-    EXPECT_EQ(bars[0].process, operation.process);
-    EXPECT_EQ(history.origin + bars[0].start, operation.start);
-    EXPECT_EQ(bars[0].end ? history.origin + *bars[0].end : kNever, operation.end);
-    check.evidence[0].erase(random.below(check.evidence[0].size()), random.below(20));
-    EXPECT_LE(violation_bars(check).size(), 1U);
-  }
-}
 
 TEST(ErrorExamples, QuoteTheFirstAnswerOfEachClassWithoutSecrets) {
   secrets().add("shop.key", "known-s3cr3t");

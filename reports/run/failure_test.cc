@@ -22,11 +22,12 @@ using testing::HasSubstr;
 using testing::Not;
 using testing::Pair;
 
-std::pair<double, double> period_shown(const std::string& name, std::vector<std::string> evidence) {
+std::pair<double, double> period_shown(Violation violation) {
   CheckResult check;
-  check.check = name;
+  check.check = "outage w";
   check.judgement = Judgement::kFail;
-  check.evidence = std::move(evidence);
+  check.evidence = {"from 70.000000s to 71.000000s"};
+  check.violations = {std::move(violation)};
   Timeline timeline;
   timeline.until_s = 100;
   const Verdict verdict = Verdict::of({check});
@@ -34,16 +35,14 @@ std::pair<double, double> period_shown(const std::string& name, std::vector<std:
   return {time.from_s, time.until_s};
 }
 
-TEST(FailureTime, ComesFromTheEvidenceThatMadeTheCheckFail) {
+TEST(FailureTime, ComesFromTheViolation) {
+  using S = std::chrono::seconds;
   EXPECT_FALSE(failure_time(test_verdict(), {}));
-  EXPECT_THAT(period_shown("no_lost_acks w", {"took 70.25s", "[20.000000s … 21.000000s]", "[50.000000s … never]"}),
+  EXPECT_THAT(period_shown({.from = S(20), .until = S(50), .operations = {{0, "lost", S(20), S(21), "ok", {}}}}),
               Pair(15, 24));
-  EXPECT_THAT(period_shown("outage w", {"from 10.000000s to 11.000000s", "from 40.000000s to 49.000000s"}),
-              Pair(35, 52));
-  EXPECT_THAT(period_shown("served_again w", {"10.000000s to 35.000000s", "60.000000s to 85.000000s, too late"}),
-              Pair(55, 88));
-  EXPECT_THAT(period_shown("latency w", {"p50 2.65ms", ".000000s", "1.000000"}), Pair(0, 100));
-  EXPECT_THAT(period_shown("service restored w", {"a final read at 104.000000s"}), Pair(99, 104));
+  EXPECT_THAT(period_shown({.from = S(40), .until = S(49)}), Pair(35, 52));
+  EXPECT_THAT(period_shown({}), Pair(0, 100));
+  EXPECT_THAT(period_shown({.from = S(104), .until = S(104)}), Pair(99, 104));
 }
 
 TEST(FailureTime, FollowsAnActiveFaultToItsEndWithinALimit) {

@@ -1,12 +1,9 @@
 #include "reports/run/failure_time.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <string_view>
-#include <vector>
 
 #include "reports/answer/symptoms.h"
+#include "reports/evidence/violation.h"
 
 namespace chamber {
 namespace {
@@ -17,9 +14,6 @@ constexpr double kShownAfterS = 3;
 // A fault that is active then is followed to its end, so that the failover shows, but for no longer than this.
 constexpr double kFaultFollowedS = 20;
 
-// Some checks list every fault or period. These words mark the lines that made them fail.
-constexpr std::array<std::string_view, 4> kOffending = {", too late", "NOT allowed", " stayed ", "broken at "};
-
 struct Period {
   double from_s = 0;
   double until_s = 0;
@@ -29,39 +23,16 @@ void include_time(std::optional<Period>& period, double at_s) {
   period = period ? Period{std::min(period->from_s, at_s), std::max(period->until_s, at_s)} : Period{at_s, at_s};
 }
 
-// Spans the times that History::when() wrote: "12.345678s". Durations have fewer decimals.
-std::optional<Period> period_in(std::string_view line) {
-  constexpr std::string_view kDigits = "0123456789";
-  constexpr std::size_t kDecimals = 6;
+std::optional<Period> period_of(const CheckResult& check) {
   std::optional<Period> period;
-  for (std::size_t dot = line.find('.'); dot != std::string_view::npos; dot = line.find('.', dot + 1)) {
-    const std::size_t end = line.find_first_not_of(kDigits, dot + 1);
-    if (dot == 0 || end != dot + 1 + kDecimals || line[end] != 's') continue;
-    const std::size_t begin = line.find_last_not_of(kDigits, dot - 1) + 1;
-    double at_s = 0;
-    if (std::from_chars(line.data() + begin, line.data() + end, at_s).ec == std::errc()) include_time(period, at_s);
+  for (const Bar& bar : violation_bars(check)) {
+    include_time(period, seconds(bar.start));
+    include_time(period, seconds(bar.end.value_or(bar.start)));
+  }
+  for (const Violation& found : check.violations) {
+    if (!period && found.from && found.until) period = Period{seconds(*found.from), seconds(*found.until)};
   }
   return period;
-}
-
-std::optional<Period> period_of(const CheckResult& check) {
-  std::optional<Period> drawn;
-  for (const Bar& bar : check.drawing) {
-    include_time(drawn, seconds(bar.start));
-    include_time(drawn, seconds(bar.end.value_or(bar.start)));
-  }
-  if (drawn) return drawn;
-  std::vector<Period> periods;
-  for (const std::string& line : check.evidence) {
-    const std::optional<Period> period = period_in(line);
-    if (!period) continue;
-    const auto is_in_line = [&](std::string_view words) { return line.find(words) != std::string::npos; };
-    if (std::ranges::any_of(kOffending, is_in_line)) return period;
-    periods.push_back(*period);
-  }
-  if (periods.empty()) return period_in(check.summary);
-  if (!check.check.starts_with("outage ")) return periods.front();
-  return std::ranges::max(periods, {}, [](const Period& period) { return period.until_s - period.from_s; });
 }
 
 double end_with_faults(const Period& period, const Timeline& timeline) {

@@ -15,8 +15,7 @@ struct FailureTime {
   double until_s = 0;
 };
 
-// The gravest failed check whose evidence names a time, otherwise the gravest one; nothing if no check failed.
-// The times are read from the text of the evidence, so this also works on the verdicts of earlier releases.
+// The gravest failed check whose violation has a time, otherwise the gravest one; nothing if no check failed.
 [[nodiscard]] std::optional<FailureTime> failure_time(const Verdict& verdict, const Timeline& timeline);
 
 }  // namespace chamber

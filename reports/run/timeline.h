@@ -48,6 +48,8 @@ struct OutageSpan {
   bool recovered = true;  // false: the load ended first
   std::string only;       // the one kind of operation that was down for the whole time; often empty
   std::vector<OutagePart> parts;
+  std::uint64_t requests = 0;   // of the load, that were due during it
+  std::uint64_t succeeded = 0;  // of those, late or in time
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };
@@ -66,6 +68,7 @@ struct WorkloadTimeline {
   std::uint64_t fail = 0;
   std::uint64_t unknown = 0;
   std::uint64_t final_operations = 0;     // made after the load, to see what was left; in no bin and in no total
+  std::uint64_t probes = 0;               // likewise
   std::optional<LatencySummary> latency;  // over the whole load
   std::vector<ErrorCount> errors;         // most frequent first
   std::vector<OutageSpan> outages;        // by start; see add_outage_spans()
