@@ -152,7 +152,7 @@ Result<void> init(const InitOptions& options) {
   if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, ready, folder));
   if (!options.service.empty()) CHAMBER_CHECK(init_service(options.service, ready, folder));
   if ((!options.from.empty() || !options.service.empty()) && options.ci.empty()) return {};
-  for (const char* const file : {"scenarios/ours/vault-leader-killed.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
+  for (const char* const file : {"scenarios/ours/our-vault-fails-over.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
     CHAMBER_CHECK(copy_new(ready / file, folder / file));
   }

@@ -73,19 +73,19 @@ TEST_F(Repository, BeginsWithWhatRunsAtOnce) {
   const Ended begun = init();
   EXPECT_EQ(begun.code, 0) << begun.err;
   EXPECT_EQ(begun.out,
-            ".chamber/scenarios/ours/vault-leader-killed.yaml\n.chamber/matrix/quick.yaml\n"
+            ".chamber/scenarios/ours/our-vault-fails-over.yaml\n.chamber/matrix/quick.yaml\n"
             ".chamber/matrix/nightly.yaml\n.chamber/matrix/release.yaml\n.chamber/platform.yaml\n.chamber/gate.yaml\n");
   EXPECT_THAT(text_of(".chamber/gate.yaml"),
               HasSubstr("$schema=" + (home_ / "harness/schemas/gate.json").string() + "\n"));
-  const Ended described = describe("ours/vault-leader-killed");
+  const Ended described = describe("ours/our-vault-fails-over");
   EXPECT_EQ(described.code, 0) << described.err;
-  EXPECT_THAT(described.out, HasSubstr((root_ / ".chamber/scenarios/ours/vault-leader-killed.yaml").string()));
+  EXPECT_THAT(described.out, HasSubstr((root_ / ".chamber/scenarios/ours/our-vault-fails-over.yaml").string()));
   for (const char* const matrix : {"quick", "nightly", "release"}) {
     MatrixOptions options;
     options.matrix = matrix;
     const Ended planned = run([&] { return matrix_plan_command(options); });
     EXPECT_EQ(planned.code, 0) << planned.err;
-    EXPECT_THAT(planned.out, HasSubstr("vault-leader-killed")) << matrix;
+    EXPECT_THAT(planned.out, HasSubstr("our-vault-fails-over")) << matrix;
   }
   write("empty.json", "{}");
   const Ended judged =

@@ -4,3 +4,7 @@ about: Killing the leader of our Vault loses no acknowledged secret.
 extends: failover/vault-leader-killed
 stack: {vault: {nodes: 3}}
 duration: 30s
+fails_when:
+  about: A proxy in front of each node acknowledges every 50th write and drops it.
+  set: [stack.vault.broken=drops_acknowledged_writes]
+  checks: [linearizable]
