@@ -14,6 +14,7 @@
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
+#include "harness/session/platform/recommendations.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
 #include "harness/session/target.h"
@@ -28,6 +29,7 @@ using nlohmann::json;
 
 struct Prospects {
   std::map<std::string, std::vector<std::string>> by_reason;  // why they cannot run; under "" those that can
+  std::vector<Recommendation> recommended;
   bool tests_platform = false;
   bool is_attached = false;
 };
@@ -41,6 +43,7 @@ Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const language::Reader reader(vocabulary);
+  std::vector<language::Plan> runnable;
   for (const language::CatalogueEntry& entry : catalogue.entries()) {
     const std::string name = fmt::format("{}/{}", entry.family, entry.name);
     const auto plan = language::make_plan(CHAMBER_TRY(catalogue.request(name)), reader);
@@ -54,7 +57,9 @@ Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
     if (why_not.empty() && !tested_by(platform, *plan).empty()) all.tests_platform = true;
     if (why_not.empty() && !blocked.empty()) why_not = "runs are blocked until `chamber attach stop FILE --lift`";
     all.by_reason[why_not].push_back(*plan->name);
+    if (why_not.empty()) runnable.push_back(*plan);
   }
+  all.recommended = recommend_scenarios(platform, runnable);
   return all;
 }
 
@@ -80,12 +85,16 @@ void print_diagnosis_json(const TeamPlatform& platform, const Prospects& prospec
                           {"nodes", one.pods.size()},
                           {"testable", one.replaces_ours}});
   }
+  json recommended = json::array();
+  for (const Recommendation& one : prospects.recommended)
+    recommended.push_back({{"scenario", one.scenario}, {"question", one.question}, {"load_s", seconds(one.load)}});
   const json all{{"errors", errors},
                  {"components", components},
                  {"found", clues_json(found_in(platform))},
                  {"changes", clues_json(platform.changes)},
                  {"remarks", clues_json(platform.remarks)},
                  {"complete", platform.whole},
+                 {"recommended", recommended},
                  {"scenarios", prospects.by_reason}};
   std::puts(all.dump(2, ' ', false, json::error_handler_t::replace).c_str());
 }
@@ -126,6 +135,21 @@ void print_not_run(const Prospects& prospects, bool in_full) {
   if (!in_full && !groups.empty()) std::puts("--verbose gives the reason for each scenario");
 }
 
+void print_recommended(const TeamPlatform& platform, const Prospects& prospects) {
+  if (prospects.recommended.empty()) {
+    std::puts("\nnone is recommended for a first run; start with the warnings");
+    return;
+  }
+  std::puts(fmt::format("\nrecommended, with the time under load{}:",
+                        prospects.is_attached ? "" : " (each run also needs a few minutes for its cluster)")
+                .c_str());
+  std::size_t width = 0;
+  for (const Recommendation& one : prospects.recommended) width = std::max(width, one.scenario.size());
+  for (const Recommendation& one : prospects.recommended)
+    std::puts(fmt::format("  {:{}} {:4.0f} s  {}", one.scenario, width, seconds(one.load), one.question).c_str());
+  std::puts(fmt::format("Next: chamber run {} --on {}", prospects.recommended.front().scenario, platform.file).c_str());
+}
+
 void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects, bool verbose) {
   print_clues("found", found_in(platform));
   print_clues("changed", platform.changes);
@@ -141,6 +165,7 @@ void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects, b
   print_not_run(prospects, verbose || prospects.is_attached);
   if (const auto can = prospects.by_reason.find(""); can != prospects.by_reason.end()) {
     std::puts(fmt::format("\ncan be run: {}", fmt::join(can->second, ", ")).c_str());
+    print_recommended(platform, prospects);
   }
 }
 

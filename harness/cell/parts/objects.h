@@ -24,7 +24,8 @@ struct ObjectName {
 enum class KindScope { kNotServed, kCluster, kNamespace };
 
 // A JSON merge patch (RFC 7386) replaces lists. A strategic one merges them, and custom resources reject it.
-enum class PatchType { kMerge, kStrategic };
+// kApply is server-side apply, which takes over the fields of other managers.
+enum class PatchType { kMerge, kStrategic, kApply };
 
 struct WriteOptions {
   bool dry_run = false;

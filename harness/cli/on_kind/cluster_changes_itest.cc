@@ -133,5 +133,37 @@ TEST_F(TestClusterChanges, PodsReachOnlyTheAllowedDestinationsEvenAfterTheirNode
   EXPECT_EQ(output_of({"docker", "exec", node, "bash", "-c", after_restart}), fmt::format("{} ", allowed));
 }
 
+TEST_F(TestClusterChanges, TheTestGetsPastAPolicyThatStillRefusesOtherPods) {
+  fs::copy("harness/cli/platforms/cases/init/policy-admits-only-the-application", root_ / "repo",
+           fs::copy_options::recursive);
+  for (const std::string space : {"shop", "other"}) {
+    write("repo/vault/" + space + ".yaml",
+          "{apiVersion: v1, kind: Pod, metadata: {name: probe, namespace: " + space + R"(},
+        spec: {containers: [{name: probe, image: 'hashicorp/vault:1.21', command: [sleep, '9999'], env: [{name: A}, {name: A}]}]}})");
+  }
+  make_outside();
+  write("repo/vault/egress.yaml", R"(
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: out, namespace: shop},
+ spec: {podSelector: {}, egress: [{to: [{namespaceSelector: {}}, {ipBlock: {cidr: 198.18.254.0/24}}]}]}})");
+  const std::string platform = fmt::format(
+      "source: [{{flux: clusters/main, root: .}}]\nkubernetes: {{nodes: 2}}\nimages: {{hashicorp/vault: '{}'}}\n",
+      images_.servers.at("vault").image);
+  const Ended started = chamber({"up", "--set", "stack={vault: 1}", "--on", write("repo/platform.yaml", platform)});
+  ASSERT_EQ(started.code, 0) << started.err;
+  const fs::path cell = only_folder();
+  EXPECT_THAT(text_of(cell / "platform.json"), testing::AllOf(HasSubstr("admits chamber's clients to port 8200"),
+                                                              HasSubstr("server-side apply, which refuses Pod probe")));
+  const std::string script = fmt::format(
+      "try() {{ nc -w 3 $2 $3 -e true 2>/dev/null && echo -n \"$1 \"; }}; try vault {} 8200; "
+      "try api $KUBERNETES_SERVICE_HOST 443; try outside {} {}; true",
+      kubectl({"-n", "keys", "get", "svc", "safe", "-o", "jsonpath={.spec.clusterIP}"}), kOutside, listen_at(kOutside));
+  for (const auto& [space, reached] : {std::pair("shop", "vault api "), std::pair("other", "api ")}) {
+    kubectl({"-n", space, "wait", "--for=condition=Ready", "--timeout=90s", "pod/probe"});
+    EXPECT_EQ(kubectl({"-n", space, "exec", "probe", "--", "sh", "-c", script}), reached) << space;
+  }
+  const Ended run = chamber({"run", "vault-killed-and-back", "--in", cell.filename()});
+  EXPECT_EQ(run.code, 0) << run.out << run.err;
+}
+
 }  // namespace
 }  // namespace chamber::test

@@ -92,5 +92,14 @@ TEST_P(RolloutScenarioAtNight, PassesAndNoticesItsBrokenForm) {
 
 INSTANTIATE_TEST_SUITE_P(, RolloutScenarioAtNight, testing::Values("rollout-undone", "unsealed-from-secret"));
 
+TEST_F(RolloutsAtNight, AFieldThatFluxWouldRefuseFailsTheChange) {
+  commit_vault();
+  write("repo/platform.yaml", "kubernetes: {nodes: 1}\nsource: [{flux: vault.yaml}]\n");
+  edit("  replicas: 3", "  minReadySecond: 5\n  replicas: 3");
+  const Ended run = change({});
+  EXPECT_EQ(run.code, 1) << run.err << run.out;
+  EXPECT_THAT(text_of(only_folder() / "verdict.json"), HasSubstr(".spec.minReadySecond: field not declared in schema"));
+}
+
 }  // namespace
 }  // namespace chamber::test

@@ -80,7 +80,8 @@ TEST_F(BeforeACluster, ScenariosThatAreNotRunTakeAFewLines) {
   for (const char* const name : {"14-one-vault-node", "18-cnpg-without-superuser", "40-secret-hides-a-script"}) {
     const fs::path file = cases() / name / "platform.yaml";
     const std::string out = doctor(file).out;
-    EXPECT_LE(std::ranges::count(out.substr(out.find("not run: ")), '\n'), 12) << out;
+    const std::size_t start = out.find("not run: ");
+    EXPECT_LE(std::ranges::count(out.substr(start, out.find("can be run: ") - start), '\n'), 11) << out;
     EXPECT_THAT(chamber({"doctor", "--on", file, "--no-cluster", "--verbose"}).out, HasSubstr("that chamber sets up"));
   }
 }

@@ -42,6 +42,11 @@ TEST_F(StorageAndMailAtNight, VaultInABucketNeedsItsLockInEtcd) {
   expect_caught("vault-on-objectstore", "linearizable vault.register");
 }
 
+TEST_F(StorageAndMailAtNight, VaultServesAgainAfterItsBucketWasAway) {
+  expect_pass("vault-storage-killed-and-back");
+  expect_caught("vault-storage-killed-and-back", "linearizable vault.register");
+}
+
 TEST_F(StorageAndMailAtNight, AnAlertIsMailedAfterTheOutageUnlessItHasCleared) {
   expect_pass("mail-arrives");
   expect_caught("mail-arrives", "upheld mail.watch-alerts");

@@ -161,6 +161,8 @@ class KindCell final : public OwnedCell {
                   images.value("images_not_loaded", ""));
     }
     add_removed_hooks(images.at("failed_hooks"), found->remarks);
+    for (const json& refusal : images.at("refusals"))
+      found->remarks.push_back({secrets().redact(refusal.at(0).get<std::string>()), refusal.at(1).get<std::string>()});
     platform_ = *std::move(found);
     on_event(stage("pods", "done", now() - since));
     return {};

@@ -46,7 +46,8 @@ Result<std::shared_ptr<kubernetes::Deployer>> make_deployer(const Fd& revisions,
   std::vector<FoundPod> pods;
   for (const FoundComponent& found : options.found) pods.insert(pods.end(), found.pods.begin(), found.pods.end());
   auto steps = CHAMBER_TRY(kubernetes::read_steps(revisions));
-  return std::make_shared<kubernetes::Deployer>(std::move(api), std::move(steps), std::move(pods));
+  auto targets = kubernetes::policy_targets(CHAMBER_TRY(kubernetes::take_inventory(*api, {})), options.found);
+  return std::make_shared<kubernetes::Deployer>(std::move(api), std::move(steps), std::move(pods), std::move(targets));
 }
 
 Result<std::unique_ptr<Substrate>> open_kind(const Message& message, HostResources& resources,

@@ -8,6 +8,7 @@
 #include "fixtures/kubernetes/api/fields.h"
 #include "fixtures/kubernetes/api/objects.h"
 #include "fixtures/kubernetes/api/rollout.h"
+#include "fixtures/kubernetes/discovery/added_policies.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/failed_jobs.h"
 #include "fixtures/kubernetes/discovery/operators.h"
@@ -99,11 +100,10 @@ bool awaits_login(const std::vector<FoundComponent>& components, const kubernete
   });
 }
 
-std::string failed_job_lines(const kubernetes::Inventory& inventory) {
-  std::vector<Clue> jobs;
-  kubernetes::update_job_warnings(inventory, false, jobs);
+std::string possible_causes(const kubernetes::Inventory& inventory, std::vector<Clue> causes) {
+  kubernetes::update_job_warnings(inventory, false, causes);
   std::string lines;
-  for (const Clue& job : jobs) lines += fmt::format("\n{} ({})", job.fact, job.seen_in);
+  for (const Clue& one : causes) lines += fmt::format("\n{} ({})", one.fact, one.seen_in);
   return lines;
 }
 
@@ -139,11 +139,14 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
     drop_unneeded_controllers(stack, inventory, team.components);
     add_services(services, inventory, team.components);
+    const kubernetes::AddedPolicies policies = CHAMBER_TRY(
+        kubernetes::update_added_policies(*api, inventory, kubernetes::policy_targets(inventory, team.components)));
     const Result<void> has_services = require_found(services, team.components, team.file);
     const std::string lacking = has_services ? missing(team.components, inventory) : has_services.error().message();
     if (lacking.empty() && !for_jobs) for_jobs = Deadline::in(kLoginJobs);
     if (lacking.empty() && (for_jobs->expired() || !awaits_login(team.components, inventory))) {
       CHAMBER_CHECK(complete_all(team, inventory, *api));
+      team.changes.insert(team.changes.end(), policies.changes.begin(), policies.changes.end());
       return team;
     }
     if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was starting");
@@ -155,7 +158,7 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     if (nothing_will_come) CHAMBER_CHECK(has_services);
     if (!lacking.empty() && (deadline.expired() || lacks_image || nothing_will_come)) {
       return fail(ErrorKind::kSystem, "{} does not come up: {}{}{}", team.file, lacking, kubernetes::refused_pods(*api),
-                  failed_job_lines(inventory));
+                  possible_causes(inventory, policies.warnings));
     }
     static_cast<void>(sleep_until(now() + kRolloutEvery, {}));
   }

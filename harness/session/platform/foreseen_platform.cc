@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "fixtures/kubernetes/discovery/added_policies.h"
 #include "fixtures/kubernetes/discovery/charts.h"
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/discovery/obstacles.h"
@@ -58,6 +59,11 @@ void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints&
       if (pod.label.first.empty()) pod.label = {kGivenLabel, pod.name};
     }
   }
+  kubernetes::AddedPolicies policies =
+      kubernetes::added_policies(forecast.inventory, kubernetes::policy_targets(forecast.inventory, team.components));
+  add_origins(policies.changes, forecast);
+  team.changes.insert(team.changes.end(), policies.changes.begin(), policies.changes.end());
+  remarks.insert(remarks.end(), policies.warnings.begin(), policies.warnings.end());
   add_origins(remarks, forecast);
   team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
 }

@@ -290,6 +290,16 @@ language::Plan without_accessories(language::Plan plan, const std::vector<const 
   return plan;
 }
 
+std::vector<Clue> redirect_faults(const TeamPlatform& platform, language::Plan& plan) {
+  std::vector<Clue> notes;
+  for (const FoundComponent* const found : tested_by(platform, plan)) {
+    const auto redirect = adoption_of(*found).redirect_faults;
+    if (redirect == nullptr || platform.is_attached) continue;
+    if (std::string note = redirect(*found, plan); !note.empty()) notes.push_back({std::move(note), platform.file});
+  }
+  return notes;
+}
+
 }  // namespace
 
 TeamPlatform as_in_cell(TeamPlatform platform, const Stack& stack) {
@@ -314,7 +324,7 @@ std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const
 }
 
 std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& plan) {
-  std::vector<Clue> notes;
+  std::vector<Clue> notes = redirect_faults(platform, plan);
   for (const FoundComponent* const found : tested_by(platform, plan)) {
     const std::int64_t asked = plan.stack.nodes(found->component);
     if (asked == std::ssize(found->pods)) continue;
@@ -341,7 +351,9 @@ std::vector<Clue> omit_built_in(const TeamPlatform& platform, language::Plan& pl
   return notes;
 }
 
-std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan) {
+std::string why_not_on(const TeamPlatform& platform, const language::Plan& written) {
+  language::Plan plan = written;
+  redirect_faults(platform, plan);
   const std::vector<const FoundComponent*> tested = tested_by(platform, plan);
   if (platform.is_built_in) return why_not_when_operated(tested, plan);
   if (std::string why = why_not_about_platform(platform, tested, plan); platform.whole && !why.empty()) return why;

@@ -16,7 +16,7 @@ namespace chamber {
 // Those of its components that the plan tests in place of built-in ones.
 [[nodiscard]] std::vector<const FoundComponent*> tested_by(const TeamPlatform& platform, const language::Plan& plan);
 // Why the plan can't be run on it as it is written; empty when it can, or that is not known yet.
-[[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& plan);
+[[nodiscard]] std::string why_not_on(const TeamPlatform& platform, const language::Plan& written);
 // Gives the plan the platform's node counts, and removes the loads and checks of built-in components that the platform
 // file does not ask to test, so that the verdict is about the platform alone. Built-in components that the rest does
 // not need leave the stack. Returns notes for the user.

@@ -14,6 +14,12 @@ cases:
     fields: {ConfigMap a/data: {a: blue, b: blue, c: x-blue, d: "${TEAM} $TEAM", e: 3}}
   an unset variable:
     files: &unset {cluster/apps.yaml: *variables, apps/a.yaml: {data: {a: "x${SUFIX}"}}}
+    reports: your Flux version was not found
+  an unset variable under Flux 2.9:
+    files:
+      <<: *unset
+      cluster/flux.yaml:
+        {apiVersion: v1, kind: Pod, metadata: {name: flux}, spec: {containers: [{image: "fluxcd/kustomize-controller:v1.9.6"}]}}
     error: "apps/a.yaml:1: ${SUFIX} is not set"
   an unset variable that the platform file sets:
     files: *unset
