@@ -179,8 +179,8 @@ TEST_F(InitFrom, ListsWhatTheClusterDoesNotReachAndWhatDoesNotRender) {
   put("old/blobs.yaml", text_of(cases() / "init/manifest-beside-a-kustomization/files/blobs.yaml"));
   put("terraform/main.tf", "resource \"helm_release\" \"login\" {\n  chart = \"zitadel\"\n}\n");
   EXPECT_THAT(init().out, AllOf(HasSubstr("HelmRelease/team/shop: postgres, judged by name"),
-                                HasSubstr(": - HelmRelease/team/shop\n"), HasSubstr("- {manifests: ../old}\n"),
-                                HasSubstr("main.tf:2: possibly identity")));
+                                HasSubstr(": - HelmRelease/team/shop  # may be incomplete"),
+                                HasSubstr("- {manifests: ../old}\n"), HasSubstr("main.tf:2: possibly identity")));
 }
 
 TEST_F(InitFrom, FindsAnApplicationThatItsOwnKustomizationLeavesOut) {
