@@ -11,8 +11,9 @@
 namespace chamber {
 namespace {
 
-bool stops_processes(const language::FaultEffects& effects) {
-  return effects.ends_processes || effects.freezes;
+// A recovery would undo such a fault.
+bool stops_server(const language::FaultEffects& effects) {
+  return effects.ends_processes || effects.freezes || effects.occupies == "seal";
 }
 
 }  // namespace
@@ -54,7 +55,7 @@ Result<void> NodeStates::begin(std::size_t fault, const std::vector<std::string>
   }
   for (const std::string& name : nodes) {
     nodes_[name].faults[fault] = effects;
-    if (stops_processes(effects)) nodes_[name].recovery.request_stop();
+    if (stops_server(effects)) nodes_[name].recovery.request_stop();
   }
   return {};
 }
@@ -84,7 +85,7 @@ Result<void> NodeStates::recover(const std::string& name, const std::stop_token&
   if (stop.stop_requested() || substrate_.processes().is_held(name)) return {};
   std::unique_lock lock(mutex_);
   Node& node = nodes_.at(name);
-  if (std::ranges::any_of(node.faults, [](const auto& other) { return stops_processes(other.second); })) return {};
+  if (std::ranges::any_of(node.faults, [](const auto& other) { return stops_server(other.second); })) return {};
   // The time to recover counts from the end of the last fault.
   std::stop_source own;
   std::exchange(node.recovery, own).request_stop();

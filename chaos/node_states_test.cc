@@ -138,5 +138,23 @@ TEST_F(OverlappingFaults, ALateRecoveryIsReportedAndThenFreesItsComponent) {
   EXPECT_THAT(states.given_up(), testing::IsEmpty());
 }
 
+TEST_F(OverlappingFaults, ASealedNodeRecoversOnlyWhenItsSealEnds) {
+  begin(0, "stall_disk");
+  ASSERT_TRUE(states_.begin(1, {"vault-0"}, {.occupies = "seal"}));
+  end(0);
+  EXPECT_EQ(recoveries_, 0);
+  EXPECT_THAT(states_.end(1, {}, {}), testing::IsEmpty());
+  EXPECT_EQ(recoveries_, 1);
+}
+
+TEST_F(OverlappingFaults, ADiskFaultRestartsAServerThatWasDownWhenItBegan) {
+  begin(0, "kill");
+  begin(1, "stall_disk");
+  end(0);
+  ASSERT_TRUE(substrate_.signal_all("vault-0", SIGKILL));  // it exits because of its disk
+  end(1);
+  EXPECT_TRUE(serves());
+}
+
 }  // namespace
 }  // namespace chamber

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "chaos/faults/expected_processes.h"
 #include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
@@ -44,7 +45,7 @@ class DiskFault final : public NodeFault {
 
   Result<void> apply() override {
     for (const std::string& node : request_.targets) {
-      ran_before_.push_back(running_processes(substrate_, node));
+      ran_before_.push_back(expected_processes(substrate_, node));
       CHAMBER_CHECK(disks().trouble(node, disk_).context(node));
     }
     return {};
@@ -80,6 +81,7 @@ class DiskFault final : public NodeFault {
       left_ += seen.left;
     }
     for (std::size_t i = 0; i < ran_before_.size(); ++i) {
+      for (const std::string& process : ran_before_[i]) CHAMBER_CHECK(await_pending_exit(request_.targets[i], process));
       CHAMBER_CHECK(as_start_failure(start_again(substrate_, request_.targets[i], ran_before_[i])));
     }
     return {};
@@ -117,6 +119,13 @@ class DiskFault final : public NodeFault {
     const std::uint64_t bytes = disk_.leaves.value_or(0) + (std::uint64_t{1} << 20U);
     if (!CHAMBER_TRY(disks().has_room(node, bytes, Deadline::in(kProof)))) return {};
     return fail(ErrorKind::kSystem, "{} has room for {} bytes", node, bytes);
+  }
+
+  // A process that was killed while its disk hung can exit only now.
+  Result<void> await_pending_exit(const std::string& node, const std::string& process) {
+    const ProcessState state = substrate_.processes().state(node, process);
+    if (!state.running || !state.planned || substrate_.processes().is_held(node)) return {};
+    return as_start_failure(substrate_.processes().wait_ended(node, process, Deadline::in(std::chrono::seconds(30))));
   }
 
   std::vector<std::vector<std::string>> ran_before_;

@@ -4,6 +4,7 @@
 #include <thread>
 #include <vector>
 
+#include "chaos/faults/expected_processes.h"
 #include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
@@ -23,7 +24,7 @@ class MemoryFault final : public NodeFault {
   Result<void> apply() override {
     until_ = now() + request_.time_to_live;
     for (const std::string& node : request_.targets) {
-      before_[node] = {running_processes(substrate_, node), substrate_.processes().processes_in(node),
+      before_[node] = {expected_processes(substrate_, node), substrate_.processes().processes_in(node),
                        CHAMBER_TRY(memories().ended(node))};
       CHAMBER_CHECK(limit(node).context(node));
     }

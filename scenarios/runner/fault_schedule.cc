@@ -167,11 +167,12 @@ Result<FaultSchedule::Chosen> FaultSchedule::choose(const language::FaultEntry& 
   // Without a tolerance it waits only for the undo of a fault that ends at the same moment.
   const bool may_wait = *request_.plan.within_tolerance;
   const Instant latest = may_wait ? latest_start(entry) : now() + kLeastHarm;
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry.kind);
+  const language::FaultEffects effects = spec == nullptr ? language::FaultEffects() : spec->effects;
   while (true) {
     Result<Chosen> chosen = resolve(entry, index);
     if (!chosen && !may_wait) return chosen;
-    const Result<void> begun =
-        chosen ? states_.begin(index, chosen->nodes, effects_of(*entry.kind)) : tl::unexpected(chosen.error());
+    const Result<void> begun = chosen ? states_.begin(index, chosen->nodes, effects) : tl::unexpected(chosen.error());
     if (begun) return chosen;
     if (now() >= latest || !sleep_until(now() + kLook, request_.stop)) return tl::unexpected(begun.error());
   }
