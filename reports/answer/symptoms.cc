@@ -35,8 +35,8 @@ constexpr const char* kCheckLatency =
 const Wording* wording_of(const CheckResult& check) {
   using K = ViolationClass;
   static constexpr auto kWordings = std::to_array<Wording>({
-      {"no_lost_acks", K::kWrongData, "The data of {0} does not match its acknowledged writes: {1}"},
-      {"set_full", K::kWrongData, "The data of {0} does not match its acknowledged writes: {1}"},
+      {"no_lost_acks", K::kLost, "The data of {0} does not match its acknowledged writes: {1}"},
+      {"set_full", K::kLost, "The data of {0} does not match its acknowledged writes: {1}"},
       {"lost_since", K::kLost, "{0} lost more data than its limit allows: {1}", "",
        "Back up or replicate more often, and check that the last backup is complete."},
       {"no_stale_reads", K::kStale, "{0} returned stale data: {1}", kLaggingCopy, kFindLaggingCopy},
@@ -182,7 +182,9 @@ std::vector<Symptom> symptoms_where(const Verdict& verdict, bool (*wanted)(const
   for (const CheckResult& check : verdict.results) {
     if (!wanted(check)) continue;
     if (check.violations.empty()) all.push_back(symptom_of(check, nullptr));
-    for (const Violation& found : check.violations) all.push_back(symptom_of(check, &found));
+    for (const Violation& found : check.violations) {
+      if (check.would_fail || found.excused < found.count) all.push_back(symptom_of(check, &found));
+    }
   }
   return gravest_first(std::move(all));
 }

@@ -34,7 +34,14 @@ std::vector<CauseGroup> group_by_cause(const MatrixResult& result) {
     group.cases.push_back(&test);
   }
   std::vector<CauseGroup> sorted;
-  for (auto& [key, group] : groups) sorted.push_back(std::move(group));
+  for (auto& entry : groups) {
+    CauseGroup& group = entry.second;
+    const auto differs = [&](const CaseResult* test) {
+      return test->telling() != nullptr && test->telling()->why != group.why;
+    };
+    if (std::ranges::any_of(group.cases, differs)) group.why += " (the figures of one case)";
+    sorted.push_back(std::move(group));
+  }
   const auto rank = [](Status status) {
     // Failures, errors, inconclusive, not run, known defects.
     if (status == Status::kKnownDefect) return 4;

@@ -51,6 +51,7 @@ bool explains(const KnownDefect& defect, const Report& report, const CheckResult
   if (!defect.log.empty() && std::ranges::count(report.logged_defect_texts, defect.log) == 0) return false;
   if (result.violations.empty()) return defect.classes.empty() && !defect.after_unknown_write;
   return std::ranges::all_of(result.violations, [&](const Violation& found) {
+    if (found.excused == found.count) return true;
     return (defect.classes.empty() || std::ranges::count(defect.classes, to_string(found.type)) > 0) &&
            (!defect.after_unknown_write || found.after_unknown_write == found.count);
   });

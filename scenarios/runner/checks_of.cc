@@ -67,7 +67,15 @@ CheckResult enforce_between_faults(const Check& check, const History& history, C
                                   : periods.front().from - kReplicationLag;
   CheckResult between = check_outside(history, periods, check.run, safe_before);
   if (between.judgement != Judgement::kFail) between.violations.clear();
+  // A part has no final reads, so a write that only its last read missed looks lost.
+  const Violation* const whole_loss = excused.violation(ViolationClass::kLost);
+  for (Violation& part : between.violations) {
+    const bool is_in_whole_loss = whole_loss != nullptr && part.until >= whole_loss->from;
+    if (part.type == ViolationClass::kLost && !is_in_whole_loss) part.type = ViolationClass::kStale;
+  }
+  std::ranges::stable_sort(between.violations, {}, &Violation::type);
   for (Violation& whole : excused.violations) {
+    if (whole.type == ViolationClass::kDuplicated || whole.type == ViolationClass::kInvented) continue;
     const Violation* const enforced = between.violation(whole.type);
     whole.excused = whole.count - std::min(whole.count, enforced == nullptr ? 0 : enforced->count);
   }

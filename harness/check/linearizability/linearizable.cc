@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "harness/check/evidence.h"
@@ -139,19 +140,35 @@ void add_time_of_loss(const History& history, const KeyRecord& record, CheckResu
   add_finding(result, lines.front(), {lines.begin() + 1, lines.end()}, SIZE_MAX);
 }
 
-// The search stops at the first key without an order. Missed writes are cheap to count on all keys.
-void count_violations(const History& history, const LinearizableOptions& options, std::uint64_t failed_key,
-                      CheckResult& result) {
-  if (options.model == Model::kRegister) {
+// The search stops at the first key without an order. Missed writes are cheap to count on all keys, and the keys that
+// have none may still be wrong in another way.
+void count_violations(const History& history, const LinearizableOptions& options, const ModelParts& parts,
+                      std::vector<Partition> keys, std::uint64_t failed_key, CheckResult& result) {
+  const auto only_adds_or_replaces = [](const Partition& key) {
+    return std::ranges::none_of(key.operations, [](const Operation* one) {
+      return one->function == Function::kRemove || one->function == Function::kAppend;
+    });
+  };
+  std::set<std::uint64_t> counted;
+  if (options.model != Model::kQueue && options.model != Model::kMultiRegister &&
+      std::ranges::all_of(keys, only_adds_or_replaces)) {
     const std::vector<StaleRead> reads = find_stale_reads(history, options.workload);
     add_missed_writes(history, options.workload, reads, Reads::kCurrent, ViolationClass::kWrongData, result);
-    if (std::ranges::any_of(reads, [&](const StaleRead& one) { return one.read->key == failed_key; })) return;
-  } else if (options.model == Model::kSet) {
-    add_missed_writes(history, options.workload, {}, Reads::kCurrent, ViolationClass::kWrongData, result);
+    for (const StaleRead& one : reads) counted.insert(one.read->key);
   }
-  if (result.drawing.empty()) return;
-  add_violation(result, ViolationClass::kWrongData, history, history.origin + result.drawing.front().start,
-                history.origin + result.drawing.back().start);
+  if (counted.contains(failed_key)) {
+    std::erase_if(keys, [&](const Partition& key) { return counted.contains(key.key); });
+    Limits limits = options.limits;
+    limits.time = options.explanation;
+    Meter meter(limits);
+    const KeySearch other = keys.empty() ? KeySearch() : search_keys(parts.judge, keys, limits.threads, meter);
+    if (!other.failed) return;
+    add_violation(result, ViolationClass::kWrongData);
+    result.summary += fmt::format("; key {} has no order either", history.key_text(keys[*other.failed].key));
+  } else if (!result.drawing.empty()) {
+    add_violation(result, ViolationClass::kWrongData, history, history.origin + result.drawing.front().start,
+                  history.origin + result.drawing.back().start);
+  }
 }
 
 void require_final_reads(const History& history, const std::string& workload, CheckResult& result) {
@@ -223,7 +240,7 @@ CheckResult check_linearizable(const History& history, const LinearizableOptions
       if (options.accounts_for_writes)
         add_time_of_loss(history, records_by_key(history, options.workload)[partition.key], result);
     }
-    count_violations(history, options, partition.key, result);
+    count_violations(history, options, parts, partitions.partitions, partition.key, result);
   } else if (found.gave_up) {
     result.summary =
         fmt::format("gave up on key {} at {}", history.key_text(partitions.partitions[*found.gave_up].key), found.why);

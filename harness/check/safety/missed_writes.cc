@@ -6,10 +6,19 @@
 #include <map>
 #include <unordered_set>
 
+#include "harness/check/noise/no_server.h"
 #include "harness/check/safety/write_fates.h"
 
 namespace chamber {
 namespace {
+
+// Then a node lags, and the write is not lost.
+bool is_in_a_final_read(const KeyRecord& record, const Operation& write) {
+  for (auto read = record.reads.rbegin(); read != record.reads.rend() && (*read)->final; ++read) {
+    if ((*read)->node != record.reads.back()->node && (*read)->value == left_by(write)) return true;
+  }
+  return false;
+}
 
 // The lost writes of a key, each with the read that proves it.
 std::vector<StaleRead> losses_of_key(const History& history, const KeyRecord& record, Reads expected) {
@@ -20,7 +29,8 @@ std::vector<StaleRead> losses_of_key(const History& history, const KeyRecord& re
   if (expected == Reads::kMayLag && (shows_data(&last) || std::ranges::none_of(record.reads, shows_data)))
     return losses;
   for (const WriteFate& fate : write_fates(record, false)) {
-    if (fate.fate == Fate::kLost) losses.push_back({fate.missed_by, fate.write});
+    if (fate.fate == Fate::kLost && !is_in_a_final_read(record, *fate.write))
+      losses.push_back({fate.missed_by, fate.write});
   }
   if (!last.final || last.value) return losses;
   const auto shown = history.payload_of(last);
@@ -38,7 +48,7 @@ KeyViolations::KeyViolations(const History& history, const KeyRecord& record, Ch
     : history_(history), record_(record), result_(result) {
   for (const Operation* write : record.writes) {
     if (write->outcome == Outcome::kOk) acknowledged_.push_back(write->end);
-    if (write->outcome == Outcome::kUnknown) unknown_.push_back(write->start);
+    if (write->outcome == Outcome::kUnknown) unknown_.push_back(write);
   }
   std::ranges::sort(acknowledged_);
 }
@@ -48,18 +58,32 @@ bool KeyViolations::follows_unknown_write(const Operation& read) const {
   constexpr Duration kStillInServer = std::chrono::seconds(30);
   const auto acknowledged = std::ranges::upper_bound(acknowledged_, read.start);
   if (acknowledged == acknowledged_.begin()) return false;
-  const auto unknown = std::ranges::lower_bound(unknown_, *std::prev(acknowledged) - kStillInServer);
-  return unknown != unknown_.end() && *unknown < read.end;
+  const auto unknown =
+      std::ranges::lower_bound(unknown_, *std::prev(acknowledged) - kStillInServer, {}, &Operation::start);
+  if (unknown == unknown_.end() || (*unknown)->start >= read.end) return false;
+  // When all servers died meanwhile, that explains both the missing answer and the loss.
+  const std::string all_down = std::string(kNoServerFor) + std::string(history_.name(read.workload));
+  const auto since = std::ranges::lower_bound(history_.events, *std::prev(acknowledged), {}, &Event::at);
+  const auto until = std::ranges::lower_bound(history_.events, read.end, {}, &Event::at);
+  return since >= until || std::ranges::find(since, until, all_down, &Event::subject) == until;
 }
 
 void KeyViolations::add_loss(const Operation& write, const Operation& missed_by) {
   const Violation* const so_far = result_.violation(ViolationClass::kLost);
   std::vector<QuotedOperation> story = {{"lost: ", &write}};
-  if (so_far == nullptr || so_far->count < kMostEvidence) story = when_vanished(history_, record_, write, missed_by);
+  if (so_far == nullptr || so_far->count < kMostEvidence || !unknown_.empty())
+    story = when_vanished(history_, record_, write, missed_by);
+  const Operation& first_denial = *story.back().operation;
   // An element that no read ever showed needs no more than its line.
   if (record_.holds_list() && story.size() == 2) story.pop_back();
   Violation& lost = report_violation(result_, ViolationClass::kLost, history_, story);
-  if (follows_unknown_write(missed_by)) ++lost.after_unknown_write;
+  if (follows_unknown_write(first_denial)) ++lost.after_unknown_write;
+  // A key that went back to an old value has lost the time since that value was replaced.
+  const auto shown = std::ranges::find(record_.writes, missed_by.value, &Operation::value);
+  if (!missed_by.value || missed_by.function != Function::kRead || shown == record_.writes.end()) return;
+  const auto replaced = std::ranges::upper_bound(acknowledged_, (*shown)->end);
+  if (replaced != acknowledged_.end())
+    lost.from = std::min(lost.from.value_or(Duration::max()), *replaced - history_.origin);
 }
 
 void KeyViolations::add_wrong_read(ViolationClass type, const std::vector<QuotedOperation>& operations) {

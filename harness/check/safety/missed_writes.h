@@ -25,8 +25,8 @@ class KeyViolations {
   const History& history_;
   const KeyRecord& record_;
   CheckResult& result_;
-  std::vector<Instant> acknowledged_;  // the ends of such writes, sorted
-  std::vector<Instant> unknown_;       // the starts of such writes, sorted
+  std::vector<Instant> acknowledged_;      // the ends of such writes, sorted
+  std::vector<const Operation*> unknown_;  // by start
 };
 
 // Whether the reads are expected to be current, or to come from a copy that may lag. An old value in the final read of

@@ -56,5 +56,30 @@ TEST(MissedWrites, AStaleReadIsNotTheSameFailureAsALoss) {
   EXPECT_FALSE(has_same_failure(stale, lost));
 }
 
+TEST(MissedWrites, AnUnknownWriteExplainsNothingThatHasAnEarlierCause) {
+  const auto explained = [](const History& history) {
+    return check_no_stale_reads(history, "w").violations.at(0).after_unknown_write;
+  };
+  History history = overwritten_keys({}, {});
+  history.events = {{at_ms(150), EventKind::kNote, "no server for w", "lose_power w-0"}};
+  EXPECT_EQ(explained(history), 0U);
+  history.events.clear();
+  Operation& unknown = *std::ranges::find(history.operations, Outcome::kUnknown, &Operation::outcome);
+  unknown.start = unknown.end = at_ms(6000);  // after the first read that missed the key
+  history.sort();
+  EXPECT_EQ(explained(history), 0U);
+}
+
+TEST(MissedWrites, ALossHidesNoOtherKeyWithoutAnOrder) {
+  HistoryBuilder builder;
+  builder.history() = overwritten_keys({}, {});
+  builder.add("w", 20, Function::kWrite, 7, 1, 0, 100);
+  builder.add("w", 21, Function::kRead, 7, 1, 10, 20);
+  builder.add("w", 21, Function::kRead, 7, {}, 30, 40);
+  const CheckResult result = check_linearizable(builder.history(), {.workload = "w"});
+  EXPECT_NE(result.violation(ViolationClass::kLost), nullptr);
+  EXPECT_NE(result.violation(ViolationClass::kWrongData), nullptr);
+}
+
 }  // namespace
 }  // namespace chamber
