@@ -9,6 +9,7 @@
 #include "harness/check/noise/free_clients.h"
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
+#include "harness/check/noise/prompt_errors.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/noise/starvation.h"
 #include "harness/check/run_facts.h"
@@ -98,6 +99,7 @@ class Excuses {
     }
     if (excused_.empty()) return result;
     result.judgement = Judgement::kInconclusive;
+    result.undecided = lacked_cpu_ ? Undecided::kMachineBusy : Undecided::kTooFewClients;
     result.summary +=
         fmt::format("; this makes {} check{} inconclusive", excused_.size(), excused_.size() == 1 ? "" : "s");
     for (const std::string& check : excused_) result.evidence.push_back("inconclusive because of it: " + check);
@@ -112,10 +114,12 @@ class Excuses {
 
   bool machine_explains(const Check& check, CheckResult& result, const std::vector<Window>& stretches,
                         const std::vector<Window>& stalls, std::string_view without) {
-    const std::vector<Window> blamed = no_server_.blamable(stretches, check.name, stalls);
-    return free_ && can_explain(stretches, check, result) && !check.at_fixed_times &&
-           excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time, stretches),
-                   without);
+    if (!free_ || !can_explain(stretches, check, result) || check.at_fixed_times) return false;
+    const bool counts_errors = !check.judges_latency && check.error_of_time.empty();
+    const std::vector<Window> suspect =
+        counts_errors ? cut_out(stretches, prompt_error_periods(history_, result.subject())) : stretches;
+    const std::vector<Window> blamed = no_server_.blamable(suspect, check.name, stalls);
+    return excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time, suspect), without);
   }
 
   // A time limit can be exceeded by no more than the stretches lasted, plus Check::added_by_stall for each.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/check/service/baseline.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/outage.h"
 #include "harness/document/quantity.h"
@@ -28,12 +29,12 @@ OutageOptions outage_options_of(const Report& report, const std::string& workloa
   return options;
 }
 
-// Scattered single failures are errors rather than outages, unless they exceed a limit.
-bool is_worth_showing(const Outage& outage, const Verdict& verdict, const std::string& workload) {
-  if (!outage.is_stray || outage.length() >= kSustainedFor) return true;
-  return std::ranges::any_of(verdict.results, [&](const CheckResult& check) {
-    return check.judgement != Judgement::kPass && (check.check + " ").starts_with("outage " + workload + " ");
-  });
+void count_requests(const History& history, const std::vector<const Operation*>& load, const Outage& outage,
+                    OutageSpan& span) {
+  const auto due_from = [&](Instant at) { return std::ranges::lower_bound(load, at, {}, &Operation::intended); };
+  const FailureCount count = count_failures(history, {due_from(outage.from), due_from(outage.to)});
+  span.requests = count.all;
+  span.succeeded = count.all - count.failed;
 }
 
 }  // namespace
@@ -43,13 +44,14 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
   const History& judged = stuck ? *stuck : history;
   std::optional<OutageSplitter> splitter;  // reads the logs
   for (WorkloadTimeline& workload : report.timeline.workloads) {
-    for (const Outage& outage : find_outages(judged, outage_options_of(report, workload.name))) {
-      if (!is_worth_showing(outage, report.verdict, workload.name)) continue;
+    const std::vector<const Operation*> load = load_in_order(operations_of(judged, workload.name));
+    for (const Outage& outage : find_downtime(judged, outage_options_of(report, workload.name), load)) {
       if (!splitter) splitter.emplace(folder, judged);
       OutageSpan& span = workload.outages.emplace_back();
       span.start_s = seconds(outage.from - history.origin);
       span.end_s = seconds(outage.to - history.origin);
       span.recovered = outage.end == Outage::End::kRecovered;
+      count_requests(judged, load, outage, span);
       span.only = outage.kind.value_or("");
       span.parts = splitter->split(workload.name, span.start_s, span.end_s);
     }

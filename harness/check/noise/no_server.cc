@@ -12,18 +12,6 @@
 namespace chamber {
 namespace {
 
-std::vector<Window> cut_out(std::vector<Window> windows, const std::vector<Window>& holes) {
-  for (const Window& hole : holes) {
-    std::vector<Window> rest;
-    for (const Window& window : windows) {
-      if (window.from < hole.from) rest.push_back({window.from, std::min(window.to, hole.from), window.what});
-      if (window.to > hole.to) rest.push_back({std::max(window.from, hole.to), window.to, window.what});
-    }
-    windows = std::move(rest);
-  }
-  return windows;
-}
-
 // In order. A credential that is presented does not count, because another server may accept it.
 std::vector<Instant> success_times(const History& history, const std::string& workload) {
   std::vector<Instant> times;
@@ -75,6 +63,18 @@ std::set<std::string> workloads_that_need(const History& history, const std::str
 }
 
 }  // namespace
+
+std::vector<Window> cut_out(std::vector<Window> windows, const std::vector<Window>& holes) {
+  for (const Window& hole : holes) {
+    std::vector<Window> rest;
+    for (const Window& window : windows) {
+      if (window.from < hole.from) rest.push_back({window.from, std::min(window.to, hole.from), window.what});
+      if (window.to > hole.to) rest.push_back({std::max(window.from, hole.to), window.to, window.what});
+    }
+    windows = std::move(rest);
+  }
+  return windows;
+}
 
 NoServer::NoServer(const History& history) {
   add_stopped_servers(history);

@@ -23,6 +23,9 @@ inline constexpr std::string_view kNoServerLeftFor = "no server left for ";
 // The detail is a component that it needs, besides the one that its name begins with.
 inline constexpr std::string_view kComponentOfLoad = "component of ";
 
+// The parts of `windows` that lie in no hole.
+[[nodiscard]] std::vector<Window> cut_out(std::vector<Window> windows, const std::vector<Window>& holes);
+
 class NoServer {
  public:
   explicit NoServer(const History& history);

@@ -7,7 +7,7 @@
 //
 // Where a server gets less than a quarter of a processor, health checks and time-outs no longer tell it from one that
 // has gone, and no clock puts that right: such a time explains whatever was not served in it, as starvation does
-// (starvation.h), unless there was no server at all (no_server.h).
+// (starvation.h), unless there was no server at all (no_server.h), or its errors came at once (prompt_errors.h).
 //
 // The threads of a server that uses up the CPUs itself count for neither (busy_servers.h).
 #pragma once

@@ -8,6 +8,8 @@
 #include <sstream>
 
 #include "harness/check/run_facts.h"
+#include "harness/check/violations.h"
+#include "harness/check/windows.h"
 
 namespace chamber {
 namespace {
@@ -59,6 +61,18 @@ std::string first_node_of(const TextByNode& nodes) {
   return fmt::format("{}: {}", node, seen.substr(0, seen.find('\n')));
 }
 
+// Its end names the node, unless the fault has none: "not recovered: vault-0: it exited".
+void add_unrecovered(const History& history, const FaultRecord& fault, CheckResult& result) {
+  const std::string reason = fault.end->detail.substr(kNotRecovered.size());
+  std::vector<std::string> named = fault.nodes;
+  std::erase_if(named, [&](const std::string& node) { return reason.find(node + ":") == std::string::npos; });
+  Violation& violation = add_violation(result, ViolationClass::kUnhealthy, history, fault.removal(), fault.to);
+  for (const std::string& node : named.empty() ? fault.nodes : named) {
+    if (std::ranges::count(violation.nodes, node) == 0) violation.nodes.push_back(node);
+  }
+  if (violation.detail.empty()) violation.detail = reason.substr(0, reason.find('\n'));
+}
+
 }  // namespace
 
 bool has_node_examination(const History& history) {
@@ -70,11 +84,12 @@ CheckResult check_nodes_recovered(const History& history) {
   CheckResult result;
   result.check = "nodes recovered";
   std::size_t ended = 0;
-  for (const Event& event : history.events) {
-    if (event.kind != EventKind::kFaultEnd) continue;
+  for (const FaultRecord& fault : fault_records(history)) {
+    if (fault.end == nullptr) continue;
     ++ended;
-    if (!event.detail.starts_with(kNotRecovered)) continue;
-    result.evidence.push_back(fmt::format("{} at {}: {}", event.subject, history.when(event.at), event.detail));
+    if (!fault.end->detail.starts_with(kNotRecovered)) continue;
+    result.evidence.push_back(fmt::format("{} at {}: {}", fault.what, history.when(fault.to), fault.end->detail));
+    add_unrecovered(history, fault, result);
   }
   const bool came_back = result.evidence.empty();
   result.judgement = came_back ? Judgement::kPass : Judgement::kFail;
@@ -94,6 +109,11 @@ CheckResult check_nodes_recovered(const History& history) {
   list_nodes(unknown, "could not be examined", result);
   list_nodes(healthy, "is healthy", result);
   if (!unhealthy.empty()) {
+    result.violations = {{.type = ViolationClass::kUnhealthy,
+                          .count = unhealthy.size(),
+                          .ongoing = true,
+                          .detail = first_node_of(unhealthy)}};
+    for (const auto& [node, seen] : unhealthy) result.violations.front().nodes.push_back(node);
     result.judgement = Judgement::kFail;
     result.summary =
         fmt::format("{} of {} nodes unhealthy at the end; {}", unhealthy.size(), nodes, first_node_of(unhealthy));

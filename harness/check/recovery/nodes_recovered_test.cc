@@ -36,11 +36,15 @@ TEST_F(NodesRecovered, ANodeThatNoFaultRestartedCanFailIt) {
   EXPECT_EQ(result().judgement, Judgement::kFail);
   EXPECT_EQ(result().summary, "1 of 3 nodes unhealthy at the end; a: PostgreSQL accepts no connection");
   EXPECT_THAT(result().evidence, testing::Contains("  pg_rewind failed"));
+  EXPECT_THAT(result().violations.at(0).nodes, testing::ElementsAre("a"));
+  EXPECT_EQ(result().violations.at(0).detail, "a: PostgreSQL accepts no connection");
 }
 
 TEST_F(NodesRecovered, HealthAtTheEndDoesNotExcuseALateRecovery) {
   run_.event(20'000, EventKind::kFaultEnd, "kill a", "not recovered: a: it is sealed");
   note(kHealthyNode, "a", "it is the active node");
+  EXPECT_THAT(result().violations.at(0).nodes, testing::ElementsAre("a"));
+  EXPECT_EQ(result().violations.at(0).detail, "a: it is sealed");
   EXPECT_EQ(result().judgement, Judgement::kFail);
 }
 

@@ -51,18 +51,20 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
   const RecoveryCounts sum = count_from(lifted, history, load, options.slower_than);
   result.operations = sum.all;
   if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
+    if (!load.empty()) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("{} operations after the fault are too few to judge", result.operations);
     return result;
   }
   std::vector<Outage> periods = downtime_by_stream(
       history, {.workload = options.workload, .slower_than = options.slower_than, .share = options.share}, load);
-  std::erase_if(periods, [](const Outage& period) { return period.is_stray; });
   bool back = std::ranges::all_of(periods, [](const Outage& period) { return period.end == Outage::End::kRecovered; });
   std::erase_if(periods, [](const Outage& period) { return period.kind && period.length() < kSustainedFor; });
   Duration observed{};
+  Instant down_from = lifted;
   for (const Outage& period : union_of(periods, kSustainedFor)) {
     if (period.to <= lifted) continue;
     observed = period.to - lifted;
+    down_from = period.from;
     add_finding(result,
                 fmt::format("{} {}operations failed or were slow from {} until {} after the fault", period.failed,
                             period.kind ? *period.kind + " " : "", history.when(period.from), human(observed)));
@@ -78,13 +80,20 @@ CheckResult check_recovery(const History& history, const RecoveryOptions& option
     doubts += fmt::format("; {} operations missed the share after the limit", kind);
   }
   result.budget = Budget{result.check, seconds(options.at_most), seconds(observed), "s", options.source, true};
+  const std::string state = back ? "recovered " + human(observed)
+                                 : "not recovered when the load ended, " + human(load.back()->intended - lifted);
   result.summary = fmt::format(
-      "recovered {} after the fault was removed; until the end of the load {} operations failed and {} took longer "
-      "than {}{}",
-      human(observed), sum.bad - sum.slow, sum.slow, human(options.slower_than), doubts);
-  if (!back) result.summary = "not recovered when the load ended; " + result.summary;
+      "{} after the fault was removed; until the end of the load {} operations failed and {} took longer than {}{}",
+      state, sum.bad - sum.slow, sum.slow, human(options.slower_than), doubts);
   result.judgement = back && doubts.empty() ? Judgement::kPass : Judgement::kInconclusive;
   if (observed > options.at_most) result.judgement = Judgement::kFail;
+  if (result.judgement == Judgement::kInconclusive) result.undecided = Undecided::kTooShort;
+  if (!back) {
+    add_downtime(result, history,
+                 {down_from, std::max(lifted + observed, load.back()->intended), Outage::End::kStillDown});
+  } else if (result.judgement == Judgement::kFail) {
+    add_downtime(result, history, {down_from, lifted + observed});
+  }
   return result;
 }
 

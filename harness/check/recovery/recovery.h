@@ -18,7 +18,7 @@ struct RecoveryOptions {
   std::uint64_t least_operations = 100;  // fewer after the fault: inconclusive
 };
 
-// The periods are those of service/downtime.h, without strays and without bursts of one kind that are shorter than a
+// The periods are those of service/downtime.h, without bursts of one kind that are shorter than a
 // window. Each kind must also meet the share after the limit.
 [[nodiscard]] CheckResult check_recovery(const History& history, const RecoveryOptions& options);
 

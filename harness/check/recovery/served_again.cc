@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/recovery/degradation.h"
 #include "harness/check/recovery/keys_in_use.h"
 
 namespace chamber {
@@ -64,7 +65,7 @@ struct Streak {
   const Operation* late = nullptr;  // the last of it that such a period shows
 };
 
-// Takes what belongs to single keys out of the load, and returns it.
+// Takes what belongs to single keys out of the load, and returns it without the stray errors.
 std::deque<Streak> take_single_keys(const History& history, const ServedAgainOptions& options,
                                     std::vector<Quiet>& periods, Operations& load) {
   std::deque<Streak> streaks;
@@ -104,7 +105,7 @@ std::deque<Streak> take_single_keys(const History& history, const ServedAgainOpt
     std::erase_if(load, is_taken);
     std::erase_if(quiet.operations, is_taken);
   }
-  std::erase_if(streaks, [](const Streak& streak) { return streak.late == nullptr; });
+  std::erase_if(streaks, [](const Streak& streak) { return streak.late == nullptr || streak.failures.size() == 1; });
   return streaks;
 }
 
@@ -118,6 +119,9 @@ void judge_single_keys(const History& history, const std::deque<Streak>& streaks
     worst = std::max(worst, took);
     keys.insert(streak.late->key);
     if (took > at_most) {
+      const std::string detail = fmt::format("requests for key {} failed for {}, and at most {} is allowed",
+                                             history.key_text(streak.late->key), human(took), human(at_most));
+      add_degradation(result, ViolationClass::kErrors, history, {detail, streak.failures}).ongoing |= !streak.over;
       result.judgement = Judgement::kFail;
     } else if (!streak.over && result.judgement == Judgement::kPass) {
       // What had not ended may have lasted longer than was seen.
@@ -134,6 +138,29 @@ void judge_single_keys(const History& history, const std::deque<Streak>& streaks
                                 keys.size() == 1 ? "itself" : "themselves", human(worst), human(at_most));
 }
 
+// When the service was back in a quiet period, and what kept it until then.
+struct Comeback {
+  Duration after{};
+  const Outage* outage = nullptr;
+  std::optional<Degradation> errors = {};
+};
+
+Comeback comeback_in(const Quiet& quiet, const std::vector<Outage>& outages, RequestSpan baseline,
+                     const History& history, const ServedAgainOptions& options) {
+  Comeback back;
+  for (const Outage& outage : outages) {
+    if (is_of(quiet, outage, history, options)) back = {std::min(outage.to, quiet.to) - quiet.from, &outage};
+  }
+  if (back.after > options.within) return back;
+  Operations late = quiet.operations;
+  std::erase_if(late, [&](const Operation* one) {
+    return one->intended <= quiet.from + options.within || !seen_in(quiet, *one, options);
+  });
+  back.errors = find_excess_errors(history, baseline, late, Persistence::kForAWhile);
+  if (back.errors) back.after = back.errors->requests.back()->intended - quiet.from;
+  return back;
+}
+
 }  // namespace
 
 CheckResult check_served_again(const History& history, const ServedAgainOptions& options) {
@@ -142,6 +169,7 @@ CheckResult check_served_again(const History& history, const ServedAgainOptions&
   Operations operations = load_in_order(operations_of(history, options.outage.workload));
   std::vector<Quiet> periods = quiet_periods(history, operations, options.within);
   if (periods.empty()) {
+    if (!operations.empty()) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("no quiet period of more than {} with operations in it", human(options.within));
     return result;
   }
@@ -152,26 +180,31 @@ CheckResult check_served_again(const History& history, const ServedAgainOptions&
   OutageOptions service = options.outage;
   service.patience = service.patience.value_or(std::chrono::seconds(1));
   const std::vector<Outage> outages = find_downtime(history, service, operations);
-  Duration worst{};
+  const Operations baseline = ended_by(end_of_baseline(history), operations);
+  Comeback worst;
   std::uint64_t late = 0;
   for (const Quiet& quiet : periods) {
-    Instant back = quiet.from;
-    for (const Outage& outage : outages) {
-      if (is_of(quiet, outage, history, options)) back = std::max(back, std::min(outage.to, quiet.to));
-    }
-    worst = std::max(worst, back - quiet.from);
-    const bool kept = back - quiet.from <= options.within;
+    const Comeback comeback = comeback_in(quiet, outages, baseline, history, options);
+    if (comeback.after > worst.after) worst = comeback;
+    const Instant back = quiet.from + comeback.after;
+    const bool kept = comeback.after <= options.within;
     late += kept ? 0 : 1;
     result.evidence.push_back(fmt::format("quiet from {} to {}: {}{}", history.when(quiet.from), history.when(quiet.to),
                                           back == quiet.from ? "served throughout"
                                           : back == quiet.to ? std::string("not served to its end")
                                                              : fmt::format("served after {}", human(back - quiet.from)),
                                           kept ? "" : ", too late"));
+    if (comeback.errors) result.evidence.back() += ": " + comeback.errors->detail;
   }
-  result.budget = Budget{result.check, seconds(options.within), seconds(worst), "s", options.source, true};
+  if (worst.errors) {
+    add_degradation(result, ViolationClass::kErrors, history, *worst.errors);
+  } else if (late > 0 && worst.outage != nullptr) {
+    add_downtime(result, history, *worst.outage).count = late;
+  }
+  result.budget = Budget{result.check, seconds(options.within), seconds(worst.after), "s", options.source, true};
   result.judgement = late == 0 ? Judgement::kPass : Judgement::kFail;
   result.summary = late == 0 ? fmt::format("served again in each of {} quiet periods, after {} at most", periods.size(),
-                                           human(worst))
+                                           human(worst.after))
                              : fmt::format("in {} of {} quiet periods not served again within {}", late, periods.size(),
                                            human(options.within));
   const auto is_open = [&](const Outage& outage) {
@@ -180,8 +213,10 @@ CheckResult check_served_again(const History& history, const ServedAgainOptions&
   if (late == 0 && !periods.back().ends_in_fault && std::ranges::any_of(outages, is_open)) {
     result.judgement = Judgement::kInconclusive;
     result.summary = "service was not back when the load ended";
+    add_downtime(result, history, *std::ranges::find_if(outages, is_open));
   }
   if (options.one_key_within) judge_single_keys(history, single, *options.one_key_within, result);
+  if (result.judgement == Judgement::kInconclusive) result.undecided = Undecided::kTooShort;
   return result;
 }
 

@@ -1,5 +1,6 @@
 // Whether service comes back in the quiet periods between faults: from `within` after the removal of the last of them
 // began, until the next begins, there is no downtime (service/downtime.h). A node's start is part of that time.
+// Nor are there more errors than the baseline explains (degradation.h).
 //
 // A store that locks each key may owe more for a key than for the service: what held the lock was cut off, and the lock
 // lasts until it expires, while every other key is served. With `one_key_within` such keys are judged by themselves.

@@ -103,8 +103,7 @@ TEST(ServedAgain, WhatTheNextFaultMeetsOnItsWayIsThatFaults) {
   };
   EXPECT_EQ(with(39'999, 44'999), Judgement::kPass);
   EXPECT_EQ(with(39'995, 39'999), Judgement::kFail) << "it was told before";
-  EXPECT_EQ(with(38'000, 43'000), Judgement::kFail) << "it had waited for two seconds";
-  EXPECT_EQ(with(59'985, 64'985), Judgement::kFail) << "there is no next fault";
+  EXPECT_EQ(with(38'000, 43'000), Judgement::kPass) << "a stray error";
 }
 
 TEST(ServedAgain, ServiceThatNeverComesBackFails) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <vector>
 
+#include "harness/check/recovery/degradation.h"
 #include "harness/check/recovery/served_again.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/testing/test_service_twins.h"
@@ -104,6 +105,7 @@ SingleKeys single_keys(const History& history, const Operations& all, const Serv
     }
   }
   for (const auto& [with, wait] : waits) {
+    if (with.size() == 1) continue;
     single.late = single.late || wait.second - wait.first > *options.one_key_within;
     const Operation& last = all[with.back()];
     const bool ends =
@@ -138,6 +140,13 @@ TEST(ServedAgain, AgreesWithItsTwin) {
     bool good = !single.late;
     bool open = single.open;
     for (const auto& [from, to] : stretches) {
+      std::vector<const Operation*> late;
+      for (const Operation* one : service) {
+        const bool is_seen = !starts_a_fault(history, to) || one->end < to || to - one->intended > options.met;
+        if (one->intended > from + options.within && one->intended < to && is_seen) late.push_back(one);
+      }
+      if (find_excess_errors(history, ended_by(end_of_baseline(history), service), late, Persistence::kForAWhile))
+        good = false;
       for (const Outage& each : find_downtime(history, options.outage, service)) {
         bool seen = each.from < from;
         for (const Operation* operation : service) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/recovery/degradation.h"
 #include "harness/check/recovery/keys_in_use.h"
 #include "harness/check/service/downtime.h"
 #include "harness/check/service/kinds.h"
@@ -29,7 +30,7 @@ class Restoration {
     std::erase_if(open_, [](const Outage& period) { return period.end != Outage::End::kStillDown; });
   }
 
-  CheckResult judge() && {
+  CheckResult judge(Duration locks_expire_in) && {
     result_.operations = load_.size();
     if (load_.empty()) {
       result_.summary = "the load has no operations";
@@ -39,7 +40,11 @@ class Restoration {
     for (const OperationKind& kind : kinds_of(history_, load_)) judge_kind(kind.name, kind.operations);
     judge_probes();
     judge_final_reads();
-    if (result_.judgement == Judgement::kPass) result_.summary = "every kind of operation was served at the end";
+    if (result_.judgement != Judgement::kFail && result_.violations.empty()) compare_errors(locks_expire_in);
+    if (result_.judgement == Judgement::kPass) {
+      result_.summary = "every kind of operation was served at the end";
+      compare_latency();
+    }
     return std::move(result_);
   }
 
@@ -57,20 +62,74 @@ class Restoration {
     return last;
   }
 
+  [[nodiscard]] Tried baseline() const { return ended_by(end_of_baseline(history_), load_); }
+
+  // Counted from when the nodes of every fault had recovered. Empty without a fault.
+  [[nodiscard]] RequestSpan load_after_faults(Duration margin) const {
+    const std::vector<Window> faults = disturbing_faults(history_);
+    if (faults.empty()) return {};
+    const Instant from = std::ranges::max(faults, {}, &Window::to).to + margin;
+    return {std::ranges::lower_bound(load_, from, {}, &Operation::intended), load_.end()};
+  }
+
+  void compare_errors(Duration locks_expire_in) {
+    const auto found =
+        find_excess_errors(history_, baseline(), load_after_faults(locks_expire_in), Persistence::kToTheEnd);
+    if (!found) return;
+    add_degradation(result_, ViolationClass::kErrors, history_, *found).ongoing = true;
+    if (late_failures(found->requests) >= kLeastLateFailures) {
+      report(Judgement::kFail, found->detail, *found->requests.back());
+    } else {
+      report(Judgement::kInconclusive, found->detail + ", but the load ended too soon after the last fault to tell",
+             *found->requests.back());
+    }
+  }
+
+  void compare_latency() {
+    const auto found = find_lasting_slowness(history_, baseline(), load_after_faults({}));
+    if (!found) return;
+    add_degradation(result_, ViolationClass::kSlow, history_, *found).ongoing = true;
+    result_.summary += ", but " + found->detail;
+  }
+
+  [[nodiscard]] std::ptrdiff_t late_failures(const Tried& operations) const {
+    const Instant late = last_fault_removed() + kTimeToRecover;
+    return std::ranges::count_if(
+        operations, [&](const Operation* one) { return one->intended >= late && !served(history_, *one); });
+  }
+
+  // Several kinds that are down at the end are one outage.
+  Violation& down_since(Instant from) {
+    Violation& down =
+        add_downtime(result_, history_, {from, std::max(from, load_.back()->intended), Outage::End::kStillDown});
+    down.count = 1;
+    return down;
+  }
+
+  // The first failure since two operations in a row succeeded.
+  static Instant failing_since(const Tried& operations) {
+    const auto good = std::search_n(operations.rbegin(), operations.rend(), 2, Outcome::kOk,
+                                    [](const Operation* one, Outcome outcome) { return one->outcome == outcome; });
+    return (good == operations.rbegin() ? operations.back() : *good.base())->intended;
+  }
+
   void judge_kind(std::string_view kind, const Tried& operations) {
     const auto is_ok = [](const Operation* operation) { return operation->outcome == Outcome::kOk; };
     const Operation& last = *operations.back();
     if (operations.size() >= kLeastTries && std::ranges::none_of(operations, is_ok)) {
       report(Judgement::kFail, fmt::format("none of {} {} operations succeeded", operations.size(), kind), last);
+      down_since(operations.front()->intended);
       return;
     }
     // A rare named operation may have had its last turn before the service was back.
     if (last.label != 0 && last.intended < last_fault_removed() + kTimeToRecover && succeeded_after_load(last)) return;
-    if (std::ranges::none_of(open_, [&](const Outage& period) { return period.kind == kind; })) {
+    const auto outage = std::ranges::find_if(open_, [&](const Outage& period) { return period.kind == kind; });
+    if (outage == open_.end()) {
       judge_progress(kind, operations);
       judge_keys(kind, operations);
     } else {
       report_failing(fmt::format("{} operations", kind), operations);
+      down_since(outage->from);
     }
   }
 
@@ -90,6 +149,7 @@ class Restoration {
     report(since.size() >= kLeastTries ? Judgement::kFail : Judgement::kInconclusive,
            fmt::format("no {} operation succeeded after the last fault, in {} tries", kind, since.size()),
            *operations.back());
+    if (since.size() >= kLeastTries) down_since(failing_since(operations));
   }
 
   // With a node down, some probes fail. It counts when the last ones all do, or most of the last twelve.
@@ -102,11 +162,13 @@ class Restoration {
                  : std::ranges::count(newest, newest + count, Outcome::kOk, &Operation::outcome);
     };
     const bool is_back = served_of_last(2) == 2;
-    if (served_of_last(kLeastLateFailures) == 0 || (!is_back && 2 * served_of_last(kLast) < kLast))
+    if (served_of_last(kLeastLateFailures) == 0 || (!is_back && 2 * served_of_last(kLast) < kLast)) {
       report_failing("new connections", probes_);
+      down_since(failing_since(probes_));
+    }
   }
 
-  // Keys that never work again while the others do. One in ten is tolerated, as in `served_again`.
+  // Keys that never work again while the others do. More than one in ten fail whatever the baseline was.
   void judge_keys(std::string_view kind, const Tried& operations) {
     constexpr std::size_t kKeysToOne = 10;
     const Instant late = last_fault_removed() + kTimeToRecover;
@@ -129,18 +191,19 @@ class Restoration {
       return !is_stuck(*key.second.back()) && std::ssize(key.second) < kLeastLateFailures;
     });
     if (failures.size() < 2 || failures.size() * kKeysToOne <= keys) return;
-    report(Judgement::kFail,
-           fmt::format("{} operations on {} of {} keys never succeeded again", kind, failures.size(), keys),
-           *failures.begin()->second.back());
+    const auto& [key, tries] = *failures.begin();
+    const std::string finding =
+        fmt::format("{} operations on {} of {} keys never succeeded again", kind, failures.size(), keys);
+    report(Judgement::kFail, finding, *tries.back());
+    const std::string detail = fmt::format("{}, such as key {}", finding, history_.key_text(key));
+    for (const auto& dead : failures)
+      add_degradation(result_, ViolationClass::kErrors, history_, {detail, dead.second}).ongoing = true;
   }
 
   void report_failing(const std::string& what, const Tried& operations) {
     const Operation& last = *operations.back();
     const Instant removed = last_fault_removed();
-    const auto late_failures = std::ranges::count_if(operations, [&](const Operation* operation) {
-      return operation->intended >= removed + kTimeToRecover && !served(history_, *operation);
-    });
-    if (late_failures >= kLeastLateFailures) {
+    if (late_failures(operations) >= kLeastLateFailures) {
       report(Judgement::kFail,
              fmt::format("{} still failed {} after the last fault", what, human(last.intended - removed)), last);
     } else {
@@ -170,18 +233,22 @@ class Restoration {
       if (answered[{read->key, read->label}]) continue;
       if (was_cut_short(i)) {
         report(Judgement::kInconclusive, "the final reads were cut short while the server was still answering", *read);
+        result_.undecided = Undecided::kOther;
         continue;
       }
-      report(Judgement::kFail,
-             read->label != 0 ? fmt::format("the final call of {} failed", history_.name(read->label))
-                              : fmt::format("no final read of key {} was answered", history_.key_text(read->key)),
-             *read);
+      const std::string finding =
+          read->label != 0 ? fmt::format("the final call of {} failed", history_.name(read->label))
+                           : fmt::format("no final read of key {} was answered", history_.key_text(read->key));
+      report(Judgement::kFail, finding, *read);
+      if (result_.violations.empty())
+        add_degradation(result_, ViolationClass::kErrors, history_, {finding, {read}}).ongoing = true;
       return;
     }
   }
 
   void report(Judgement judgement, const std::string& finding, const Operation& last) {
     if (result_.judgement != Judgement::kFail) result_.judgement = judgement;
+    result_.undecided = result_.judgement == Judgement::kFail ? Undecided::kOther : Undecided::kTooShort;
     result_.summary += (result_.summary.empty() ? "" : "; ") + finding;
     result_.evidence.push_back("the last try: " + history_.describe(last));
   }
@@ -196,13 +263,13 @@ class Restoration {
 
 }  // namespace
 
-CheckResult check_service_restored(const History& history, const std::string& workload) {
-  return Restoration(history, workload).judge();
+CheckResult check_service_restored(const History& history, const std::string& workload, Duration locks_expire_in) {
+  return Restoration(history, workload).judge(locks_expire_in);
 }
 
-Check service_restored_check(const std::string& workload) {
+Check service_restored_check(const std::string& workload, Duration locks_expire_in) {
   return {.name = fmt::format("{} {}", kServiceRestored, workload),
-          .run = [workload](const History& history) { return check_service_restored(history, workload); },
+          .run = [=](const History& history) { return check_service_restored(history, workload, locks_expire_in); },
           .judges_time = true};
 }
 

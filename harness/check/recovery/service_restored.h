@@ -18,10 +18,14 @@ inline constexpr std::string_view kServiceRestored = "service restored";
 // more after the last fault was removed; or it was tried 20 times since then and never succeeded, also where each
 // answer was a conflict; or a key got no answer to any final read. inconclusive: a kind still fails, but the load ended
 // too soon after the fault; or it has had too few tries since then; or there are no operations.
-[[nodiscard]] CheckResult check_service_restored(const History& history, const std::string& workload);
+//
+// It also fails if errors stay above the baseline (degradation.h), and passes with a violation if latency does. Errors
+// are not compared for `locks_expire_in` after the last fault, for a store whose locks outlive their holder.
+[[nodiscard]] CheckResult check_service_restored(const History& history, const std::string& workload,
+                                                 Duration locks_expire_in = {});
 
 // The same for run_checks(). Operations time out on a machine that is starved of CPU, so a fail is inconclusive if it
 // does not hold without the starved time. It never becomes a pass.
-[[nodiscard]] Check service_restored_check(const std::string& workload);
+[[nodiscard]] Check service_restored_check(const std::string& workload, Duration locks_expire_in = {});
 
 }  // namespace chamber

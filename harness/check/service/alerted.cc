@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "harness/check/exemptions.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -116,6 +117,7 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     const std::string what = fmt::format("{} at {}", fault.what, history.when(fault.from));
     if (!told.after || *told.after > options.within) {
       ++wrong;
+      add_violation(result, ViolationClass::kOther, history, fault.from, fault.to);
       result.evidence.push_back(told.after ? fmt::format("{}: alert after {}", what, human(*told.after))
                                            : fmt::format("{}: no alert", what));
       continue;
@@ -125,6 +127,7 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     const bool in_view = seen && *seen >= fault.to + options.clears_within;
     if (late || (told.stayed && in_view)) {
       ++wrong;
+      add_violation(result, ViolationClass::kOther, history, fault.from, fault.to);
       result.evidence.push_back(
           fmt::format("{}: its alert did not clear within {}", what, human(options.clears_within)));
     } else if (told.stayed) {
@@ -139,6 +142,7 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     return result;
   }
   if (wrong == 0 && too_early) {
+    if (seen) result.undecided = Undecided::kTooShort;
     result.summary = "the alerts were not watched for long enough after the faults";
     return result;
   }
@@ -167,7 +171,9 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
                alert.from <= fault.to + options.clears_within && can_be_for(alert, fault, options);
       });
     });
-    if (!explained) result.evidence.push_back(text_of(alert, history));
+    if (explained) continue;
+    result.evidence.push_back(text_of(alert, history));
+    add_violation(result, ViolationClass::kOther, history, alert.from, alert.to.value_or(alert.from));
   }
   result.judgement = result.evidence.empty() ? Judgement::kPass : Judgement::kFail;
   result.summary = fmt::format("of {} alerts, {} match no fault", result.operations, result.evidence.size());

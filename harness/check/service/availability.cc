@@ -8,6 +8,7 @@
 
 #include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/kinds.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -53,6 +54,7 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
     }
   }
   if (result.operations < std::max<std::uint64_t>(1, options.least_operations)) {
+    if (result.operations > 0) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("{} operations in those windows are too few to judge", result.operations);
     return result;
   }
@@ -75,6 +77,10 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
     result.budget->observed = kPercent * (1 - static_cast<double>(unserved) / static_cast<double>(all));
     result.summary +=
         fmt::format("; but only {:.3f} % of {} {} operations were served", result.budget->observed, all, kind.name);
+  }
+  for (const Operation* one : counted) {
+    if (result.judgement == Judgement::kFail && !served(history, *one))
+      add_violation(result, ViolationClass::kErrors, history, {{"", one}});
   }
   for (const auto& [kind, count] : failures) {
     const auto& [outcome, error, node] = kind;

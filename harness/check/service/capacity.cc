@@ -7,6 +7,7 @@
 
 #include "harness/check/noise/starvation.h"
 #include "harness/check/service/latency.h"
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -43,6 +44,7 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
   double highest = 0;
   bool carried_all = true;
   bool knee_is_known = true;
+  std::optional<Window> knee;  // the first step that was not sustained
   Instant from = *start;
   for (const CapacityStep& step : options.steps) {
     const Duration skipped = step.length / kPartsOfStep;
@@ -61,7 +63,10 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
     const bool enough = static_cast<double>(carried.served) >= options.share_served * scheduled - 1;
     const bool carries = enough && !carried.latencies.empty() && observed <= options.within;
     const Duration without_cpu = starved_in(starved, from, to);
-    if (carried_all && !carries) knee_is_known = without_cpu < step.length / kStarvedParts;
+    if (carried_all && !carries) {
+      knee = Window{from, to, ""};
+      knee_is_known = without_cpu < step.length / kStarvedParts;
+    }
     carried_all = carried_all && carries;
     if (carried_all) highest = step.per_second;
     result.evidence.push_back(fmt::format(
@@ -81,7 +86,10 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
   result.summary =
       fmt::format("{:.0f}/s sustained with p{:g} within {}{}; {:.0f}/s required", highest, options.quantile * 100,
                   human(options.within), carried_all ? ", the highest rate tried" : "", options.at_least);
+  if (result.judgement != Judgement::kPass)
+    add_violation(result, ViolationClass::kSlow, history, knee ? knee->from : *start, knee ? knee->to : from);
   if (result.judgement == Judgement::kInconclusive) {
+    result.undecided = Undecided::kMachineBusy;
     result.summary += "; but the cause may be the machine, which was starved of CPU";
   }
   return result;

@@ -7,6 +7,8 @@
 #include <map>
 #include <vector>
 
+#include "harness/check/violations.h"
+
 namespace chamber {
 namespace {
 
@@ -86,6 +88,8 @@ CheckResult check_disk_use(const History& history, const DiskUseOptions& options
     result.evidence.push_back(course_of(node, looks));
     if (looks.back().at < end) continue;
     ++late;
+    if (looks.back().reading.bytes > options.at_most)
+      add_violation(result, ViolationClass::kOther).nodes.push_back(node);
     most = std::max(most, looks.back().reading.bytes);
   }
   if (late == 0 || late < result.evidence.size()) {

@@ -6,8 +6,10 @@
 
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
+#include "harness/check/service/baseline.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/time/window_index.h"
+#include "harness/check/violations.h"
 #include "harness/history/begun.h"
 
 namespace chamber {
@@ -19,7 +21,11 @@ struct TimedRequest {
   Instant next_answer;  // the first to this or a later request of its stream
   bool failed = false;
   bool slow = false;
+  bool by_chance = false;       // a failure among others that the baseline explains
   bool among_failures = false;  // in a group that the failures form by themselves
+  Duration patience = {};       // of a slow one: the wait that it exceeded
+
+  [[nodiscard]] bool is_good() const { return !failed && !slow; }
 };
 using RequestStream = std::vector<TimedRequest>;
 
@@ -33,39 +39,49 @@ class RequestTimer {
     std::erase_if(all, [](const Operation* one) { return one->outcome != Outcome::kOk; });
     std::ranges::stable_sort(all, {}, &Operation::start);
     fastest_ = fastest_between(all, Instant::min(), kNever);
-    Instant first_fault = kNever;
     for (const FaultRecord& fault : fault_records(history)) {
-      first_fault = std::min(first_fault, fault.from);
       const Event* const proof = fault.proof;
       if (proof == nullptr || !is_of_kind(fault, "delay")) continue;
       delays_.add(fault);
       fastest_in_delay_.push_back(fastest_between(all, proof->at, fault.removal()));
     }
+    const Instant first_fault = end_of_baseline(history);
+    std::map<Kind, std::vector<const Operation*>> baseline;
     for (const Operation* one : all) {
       if (rule.slower_than) break;
-      if (one->end < first_fault) jitter_[kind_of(*one)].push_back(one->end - one->start - usual(*one));
+      if (one->end <= first_fault) baseline[kind_of(*one)].push_back(one);
       if (one->end - one->start <= usual(*one) + rule.patience)
         prompt_answers_[one->function == Function::kConnect ? Kind() : kind_of(*one)].push_back(one->end);
     }
     for (auto& [kind, answers] : prompt_answers_) std::ranges::sort(answers);
-    for (auto& [kind, times] : jitter_) std::ranges::nth_element(times, times.begin() + std::ssize(times) / 2);
+    for (const auto& [kind, answered] : baseline) baseline_[kind] = usual_latency(answered);
+    // Probes are few, and send the load's requests.
+    Duration& of_probes = baseline_[{Function::kConnect, 0}].spread;
+    for (const auto& [kind, known] : baseline_) of_probes = std::max(of_probes, known.spread);
   }
 
   [[nodiscard]] RequestStream stream_of(const std::vector<const Operation*>& operations) const {
     RequestStream stream;
     stream.reserve(operations.size());
+    std::size_t late_in_a_row = 0;
     for (const Operation* one : operations) {
       if (!has_begun(history_, *one) && next_prompt_answer(*one) < one->end) continue;
       TimedRequest request{one->intended, one->end == kNever ? one->start : one->end, kNever, true};
+      bool is_late = true;
       if (served(history_, *one)) {
         const bool queued = one->start - one->intended > rule_.patience / 2;
         const Instant asked = queued ? std::min(one->start, next_prompt_answer(*one)) : one->start;
         request.next_answer = request.end = std::max(request.at, asked + (request.end - one->start) - usual(*one));
         request.failed = rule_.slower_than && latency(*one) > *rule_.slower_than;
         const Duration wait = request.end - request.at;
-        request.slow = !rule_.slower_than && wait > rule_.patience && wait > patience(*one);
+        is_late = !rule_.slower_than && wait > rule_.patience && wait > patience(*one).in_a_row;
+        if (is_late) request.patience = patience(*one).alone;
+        request.slow = is_late && wait > request.patience;
       }
       stream.push_back(request);
+      late_in_a_row = is_late ? late_in_a_row + 1 : 0;
+      if (late_in_a_row < kRowOfLate) continue;
+      for (TimedRequest& late : std::span(stream).last(kRowOfLate)) late.slow = !late.failed;
     }
     for (std::size_t i = stream.size(); i-- > 1;)
       stream[i - 1].next_answer = std::min(stream[i - 1].next_answer, stream[i].next_answer);
@@ -73,6 +89,13 @@ class RequestTimer {
   }
 
  private:
+  // However wide the latencies are, so many requests in a row are far above the median only in a stall.
+  static constexpr std::size_t kRowOfLate = 16;
+  struct Patience {
+    Duration in_a_row;
+    Duration alone;
+  };
+
   using Kind = std::pair<Function, std::uint16_t>;  // the default is a plain read, which is what a probe makes
   static Kind kind_of(const Operation& one) {
     return {one.function, one.function == Function::kConnect ? 0 : one.label};
@@ -103,10 +126,13 @@ class RequestTimer {
 
   // Over a delayed link, a request that must open a connection takes many round trips more. The bound on jitter
   // keeps an early stall from excusing itself.
-  [[nodiscard]] Duration patience(const Operation& one) const {
-    const auto times = jitter_.find(kind_of(one));
-    const Duration median = times == jitter_.end() ? Duration() : times->second[times->second.size() / 2];
-    return rule_.patience + std::min(2 * median, 4 * usual(one)) + fastest_when_delayed(one, {Function::kConnect, 0});
+  [[nodiscard]] Patience patience(const Operation& one) const {
+    const auto found = baseline_.find(kind_of(one));
+    const UsualLatency known = found == baseline_.end() ? UsualLatency() : found->second;
+    const Duration to_median = std::max(Duration(), known.median - time_of(fastest_, kind_of(one)));
+    const Duration jitter = std::min(2 * to_median, std::max(4 * usual(one), known.spread));
+    const Duration least = rule_.patience + fastest_when_delayed(one, {Function::kConnect, 0});
+    return {least + jitter, least + std::max(jitter, known.spread)};
   }
 
   [[nodiscard]] Duration fastest_when_delayed(const Operation& one, Kind kind) const {
@@ -128,12 +154,14 @@ class RequestTimer {
   WindowIndex delays_;  // each proven `delay`
   std::vector<Fastest> fastest_in_delay_;
   std::map<Kind, std::vector<Instant>> prompt_answers_;
-  std::map<Kind, std::vector<Duration>> jitter_;  // latencies above the fastest, before the first fault
+  std::map<Kind, UsualLatency> baseline_;
 };
 
 // The bad requests in groups of any size. One that does not count is a group of its own.
 auto bad_groups(const RequestStream& stream, Duration window, double share, bool with_slow) {
-  const auto is_bad = [&](std::size_t i) { return stream[i].failed || (with_slow && stream[i].slow); };
+  const auto is_bad = [&](std::size_t i) {
+    return (stream[i].failed && !stream[i].by_chance) || (with_slow && stream[i].slow);
+  };
   std::vector<bool> counts(stream.size());
   for (std::size_t last = 0, first = 0, marked = 0, good = 0; last < stream.size(); ++last) {
     good += is_bad(last) ? 0 : 1;
@@ -155,23 +183,47 @@ auto bad_groups(const RequestStream& stream, Duration window, double share, bool
   return groups;
 }
 
+// Whether independent errors at `rate` could come as close together as any part of the group, somewhere in the stream.
+bool is_chance_cluster(std::span<const std::size_t> group, std::size_t requests, double rate) {
+  constexpr double kOnceInRuns = 1e-3;
+  constexpr std::size_t kNeverChance = 64;
+  if (rate == 0 || group.size() >= kNeverChance) return false;
+  const double tries = std::max(1.0, rate * static_cast<double>(requests));
+  for (std::size_t first = 0; first < group.size(); ++first) {
+    for (std::size_t last = first + 2; last < group.size(); ++last) {
+      const FailureCount following{group[last] - group[first], last - first};
+      if (following.share() > rate && tries * chance_of(following, rate) < kOnceInRuns) return false;
+    }
+  }
+  return true;
+}
+
 struct DowntimeFinder {
   const DowntimeRule& rule;
   RequestStream load;
+  WindowIndex faults = {};
   std::vector<Outage> found = {};
 
-  void add(RequestStream stream, const std::optional<std::string>& kind) {
+  void add(RequestStream stream, const std::optional<std::string>& kind, double stray_rate = 0) {
     constexpr std::size_t kLeastGroup = 3;
     // With one node down some probes fail, so only an unbroken run of them counts.
     const bool are_probes = kind == to_string(Function::kConnect);
     const Duration window = are_probes ? Duration::zero() : rule.window;
     for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/false)) {
-      if (group.size() >= kLeastGroup) add_failures(stream, group, kind);
+      if (group.size() < kLeastGroup) continue;
+      if (is_chance_cluster(group, stream.size(), stray_rate)) {
+        for (const std::size_t i : group) {
+          stream[i].by_chance = true;
+          add_stray(stream[i], stream[i], kind);
+        }
+      } else {
+        add_failures(stream, group, kind);
+      }
     }
     for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/true)) {
       if (group.size() >= kLeastGroup) {
         add_stalls(stream, group, kind);
-      } else if (!are_probes) {
+      } else if (!are_probes && !rule.slower_than) {
         for (const std::size_t i : group) add_stray(stream[i], stream[group.back()], kind);
       }
     }
@@ -193,17 +245,29 @@ struct DowntimeFinder {
     return last_bad > load.back().at - rule.window ? Outage::End::kUnconfirmed : Outage::End::kRecovered;
   }
 
+  // Whether the load goes on as usual right after a failure. Away from faults that is so if its next request is good,
+  // however low the rate is.
+  [[nodiscard]] bool load_goes_on(const TimedRequest& failure) const {
+    auto next = std::ranges::upper_bound(load, failure.at, {}, &TimedRequest::at);
+    if (next == load.end() || (next->is_good() && !faults.overlaps(failure.at, failure.end))) return true;
+    for (; next != load.end() && next->at - failure.at <= rule.patience; ++next) {
+      if (next->is_good()) return true;
+    }
+    return false;
+  }
+
   // If the other of a pair had to wait at the same time, answers to other kinds are no relief.
   void add_stray(const TimedRequest& request, const TimedRequest& other, const std::optional<std::string>& kind) {
     Outage stray{request.at, next_answer(request.at), Outage::End::kRecovered, 1, request.failed ? 0U : 1U};
-    if (request.at < other.at && std::max(other.at, stray.to) < relief(request) - rule.patience) {
+    if (&other == &request + 1 && std::max(other.at, stray.to) < relief(request) - rule.patience) {
       stray.to = relief(request);
       stray.kind = kind;
+    } else if (request.failed && load_goes_on(request)) {
+      return;
     }
     if (stray.to > load.back().at + rule.patience) stray.end = Outage::End::kStillDown;
-    if (stray.to == kNever) stray.to = request.end;
-    stray.is_stray = rule.slower_than || stray.length() <= rule.patience;
-    if (request.failed || !stray.is_stray) found.push_back(stray);
+    if (stray.to == kNever) stray.to = std::max(request.end, load.back().at);
+    if (stray.length() > std::max(rule.patience, request.patience)) found.push_back(stray);
   }
 
   void add_failures(RequestStream& stream, std::span<const std::size_t> group, const std::optional<std::string>& kind) {
@@ -247,11 +311,10 @@ struct DowntimeFinder {
       stall.end = end_after(request.next_answer == kNever ? kNever : stall.to);
       stall.failed += request.at < stall.to ? 1 : 0;
       stall.held_up += request.at < stall.to && request.slow ? 1 : 0;
-      stall.is_stray = rule.share < 1 && stall.length() <= rule.patience;
     }
     const bool has_failure = std::ranges::any_of(group, [&](std::size_t i) { return stream[i].failed; });
     for (const Outage& stall : stalls) {
-      if (has_failure || stall.length() > rule.patience) found.push_back(stall);
+      if ((has_failure && rule.share == 1) || stall.length() > rule.patience) found.push_back(stall);
     }
   }
 };
@@ -271,7 +334,6 @@ void absorb(Outage& period, const Outage& later) {
   period.failed = unserved + period.held_up;
   period.to = std::max(period.to, later.to);
   period.end = std::max(period.end, later.end);
-  period.is_stray = period.is_stray && later.is_stray;
 }
 
 }  // namespace
@@ -288,15 +350,23 @@ std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRul
   const RequestTimer timer(history, rule, load, probes);
   DowntimeFinder finder{rule, timer.stream_of(load)};
   if (finder.load.empty()) return {};
+  for (const Window& fault : disturbing_faults(history)) finder.faults.add(fault);
+  // A rule with a latency limit, or without any tolerance, says itself how many requests may fail.
+  const Instant baseline_end = rule.slower_than || rule.share == 1 ? Instant::min() : end_of_baseline(history);
+  const double stray_rate = stray_error_rate(history, ended_by(baseline_end, load));
+  const auto add_part = [&](const std::vector<const Operation*>& part, const std::optional<std::string>& kind) {
+    finder.add(timer.stream_of(part), kind,
+               std::max(stray_rate, stray_error_rate(history, ended_by(baseline_end, part))));
+  };
   for (const Which side : {Which::kReads, Which::kWrites}) {
     if (rule.which != Which::kAll && rule.which != side) continue;
     std::vector<const Operation*> own = load;
     std::erase_if(own, [&](const Operation* operation) { return !is(*operation, side); });
     const std::vector<OperationKind> kinds = kinds_of(history, own);
-    for (const OperationKind& kind : kinds) finder.add(timer.stream_of(kind.operations), kind.name);
-    if (kinds.size() > 1) finder.add(timer.stream_of(own), {});
+    for (const OperationKind& kind : kinds) add_part(kind.operations, kind.name);
+    if (kinds.size() > 1) add_part(own, {});
   }
-  if (rule.which == Which::kAll) finder.add(finder.load, {});
+  if (rule.which == Which::kAll) finder.add(finder.load, {}, stray_rate);
   if (rule.slower_than) return std::move(finder.found);  // the load's latency limit does not fit a new connection
   RequestStream connections = timer.stream_of(probes);
   if (rule.which == Which::kWrites) {
@@ -318,18 +388,20 @@ std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRul
 std::vector<Outage> union_of(std::vector<Outage> periods, Duration window) {
   std::ranges::stable_sort(periods, {}, &Outage::from);
   std::vector<Outage> united;
-  Instant joins_until = Instant::min();
   for (const Outage& period : periods) {
-    const bool joins = !period.is_stray && period.from < joins_until;
-    while (joins && united.back().is_stray) united.pop_back();
-    if (joins || (!united.empty() && period.from <= united.back().to)) {
+    if (!united.empty() && (period.from <= united.back().to || period.from < united.back().to + window)) {
       absorb(united.back(), period);
     } else {
       united.push_back(period);
     }
-    if (!period.is_stray) joins_until = std::max(joins_until, period.to + window);
   }
   return united;
+}
+
+Violation& add_downtime(CheckResult& result, const History& history, const Outage& deciding) {
+  Violation& violation = add_violation(result, ViolationClass::kDown, history, deciding.from, deciding.to);
+  violation.ongoing = violation.ongoing || deciding.end == Outage::End::kStillDown;
+  return violation;
 }
 
 }  // namespace chamber

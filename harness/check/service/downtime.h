@@ -1,13 +1,14 @@
 // The one definition of downtime, for `outage`, `recovery`, `served_again`, `service restored` and the reports.
 //
 // Requests are taken by intended start: all together, each kind (kinds.h), the reads, the writes and the probes.
-// 1. A request is bad if it failed or was slow. It counts if it lies in a window that misses the share.
+// 1. A request is bad if it failed, or was slow for its baseline (baseline.h). It counts if it lies in a window that
+//    misses the share, unless the baseline's rate of stray errors explains the failures around it.
 // 2. Three or more that count form a group, which ends where the requests between them span a window.
 // 3. A group is down from its first failure until its last is relieved: that request has ended or a later one of its
 //    stream was served, and a later one of any kind was served.
 // 4. It is also down from the start of each stall for the longest wait in that stall, but not beyond the relief of its
 //    last request. So neither a backlog that drains nor one request that hangs on prolongs an outage.
-// 5. Any other bad request is a stray. It is down only until a later request of any kind is served.
+// 5. Any other bad request is a stray. It is an outage only if the requests after it were not served in time either.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/check/verdict.h"
 #include "harness/check/windows.h"
 #include "harness/history/history.h"
 
@@ -42,7 +44,6 @@ struct Outage {
   std::uint64_t failed = 0;  // or were held up
   std::uint64_t held_up = 0;
   std::optional<std::string> kind = {};  // only this kind was down for most of the time; none: any kind
-  bool is_stray = false;
   [[nodiscard]] Duration length() const { return to - from; }
 };
 
@@ -53,7 +54,10 @@ struct Outage {
 [[nodiscard]] std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRule& rule,
                                                      const std::vector<const Operation*>& load);
 
-// Their union, in order of time. It includes gaps shorter than `window`, except beside a stray.
+// Their union, in order of time. It includes gaps shorter than `window`.
 [[nodiscard]] std::vector<Outage> union_of(std::vector<Outage> periods, Duration window);
+
+// Records a violation of the class kDown.
+Violation& add_downtime(CheckResult& result, const History& history, const Outage& deciding);
 
 }  // namespace chamber

@@ -6,6 +6,10 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/check/exemptions.h"
+#include "harness/check/service/kinds.h"
+#include "harness/check/time/window_index.h"
+#include "harness/check/violations.h"
 #include "harness/history/begun.h"
 
 namespace chamber {
@@ -13,6 +17,21 @@ namespace {
 
 bool contains(const std::vector<std::string>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+// The load's operations, and the probes that failed. A probe counts as a read.
+std::vector<const Operation*> requests_to_check(const History& history, const ErrorsOptions& options) {
+  std::vector<const Operation*> requests = operations_of(history, options.workload, options.when, options.margin);
+  std::erase_if(requests, [&](const Operation* one) { return !is(*one, options.which); });
+  if (options.which == Which::kWrites) return requests;
+  WindowIndex faults;
+  for (const Window& fault : options.when == When::kNoFault ? disturbing_faults(history) : fault_windows(history))
+    faults.add({fault.from, fault.to + options.margin, ""});
+  for (const Operation* probe : probes_of(history, options.workload)) {
+    const When when = faults.overlaps(probe->intended, probe->end) ? When::kDuringFault : When::kNoFault;
+    if (!served(history, *probe) && (options.when == When::kAlways || options.when == when)) requests.push_back(probe);
+  }
+  return requests;
 }
 
 }  // namespace
@@ -36,13 +55,17 @@ CheckResult check_errors(const History& history, const ErrorsOptions& options) {
     const Operation* first = nullptr;
   };
   std::map<std::string_view, Class> classes;
-  for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
-    if (!is(*operation, options.which)) continue;
+  std::uint64_t wrong_probes = 0;
+  for (const Operation* operation : requests_to_check(history, options)) {
     ++result.operations;
     if (served(history, *operation)) continue;
     const bool in_pool = history.name(operation->error) == kPoolExhausted;
-    Class& found = classes[in_pool ? kPoolExhausted : error_class(history, *operation)];
-    if (found.count++ == 0) found.first = operation;
+    const std::string_view error = in_pool ? kPoolExhausted : error_class(history, *operation);
+    Class& found = classes[error];
+    if (found.count++ == 0 || operation->start < found.first->start) found.first = operation;
+    if (is_allowed(options, error)) continue;
+    add_violation(result, ViolationClass::kErrors, history, {{"", operation}});
+    wrong_probes += operation->function == Function::kConnect ? 1 : 0;
   }
   if (result.operations == 0) {
     result.summary = "there were no operations in those windows";
@@ -59,6 +82,7 @@ CheckResult check_errors(const History& history, const ErrorsOptions& options) {
   if (wrong > 0) result.judgement = Judgement::kFail;
   result.summary = fmt::format("{} of {} {} failed with an error that is not allowed", wrong, result.operations,
                                to_string(options.which));
+  if (wrong_probes > 0) result.summary += fmt::format(", including {} probes on a new connection", wrong_probes);
   if (!options.only.empty()) result.summary += fmt::format("; allowed: {}", fmt::join(options.only, ", "));
   if (!options.never.empty()) result.summary += fmt::format("; never: {}", fmt::join(options.never, ", "));
   return result;

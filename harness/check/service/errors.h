@@ -31,7 +31,7 @@ struct ErrorsOptions {
 // Whether what is not served may fail with this class of error.
 [[nodiscard]] bool is_allowed(const ErrorsOptions& options, std::string_view error);
 
-// Whatever was not served failed in a way that is allowed. A run in which nothing failed passes.
+// Whatever was not served, also a probe, failed in a way that is allowed. A run in which nothing failed passes.
 [[nodiscard]] CheckResult check_errors(const History& history, const ErrorsOptions& options);
 
 }  // namespace chamber

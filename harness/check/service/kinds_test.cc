@@ -4,6 +4,7 @@
 
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/service/availability.h"
+#include "harness/check/service/errors.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/testing/test_histories.h"
 #include "harness/history/transaction.h"
@@ -191,6 +192,22 @@ TEST_F(ServedMeansProgress, SlowProbesAndThoseOfOneDeadNodeAreNoOutage) {
     if (at % 1500 == 0) refuse(probe, "not sent");
   });
   expect_all(Judgement::kPass);
+}
+
+TEST_F(ServedMeansProgress, ErrorsOfProbesCountAsThoseOfReads) {
+  add(Function::kWrite, 100, [](std::int64_t, Operation&) {});
+  add(Function::kConnect, 500, [&](std::int64_t at, Operation& probe) {
+    if (at == 9000 || at == 12'000) refuse(probe, "certificate expired");
+  });
+  const auto errors = [&](When when, Which which) {
+    return check_errors(builder_.history(),
+                        {.workload = "shop", .when = when, .which = which, .never = {"certificate expired"}});
+  };
+  EXPECT_THAT(errors(When::kAlways, Which::kAll).summary, testing::HasSubstr("including 2 probes"));
+  EXPECT_EQ(errors(When::kAlways, Which::kAll).violations.at(0).count, 2U);
+  EXPECT_EQ(errors(When::kNoFault, Which::kReads).judgement, Judgement::kFail);
+  EXPECT_EQ(errors(When::kDuringFault, Which::kAll).judgement, Judgement::kPass);
+  EXPECT_EQ(errors(When::kAlways, Which::kWrites).judgement, Judgement::kPass);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/errors.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -41,17 +42,20 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
   std::vector<Duration> latencies;
   std::map<Function, std::vector<Duration>> kinds;
+  std::vector<const Operation*> late;
   std::uint64_t answered_in_time = 0;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
     if (!is(*operation, options.which)) continue;
     const auto time = waited(history, *operation);
     if (!time) continue;
     latencies.push_back(*time);
+    if (*time > options.at_most) late.push_back(operation);
     answered_in_time += operation->outcome == Outcome::kOk && *time <= options.at_most ? 1 : 0;
     kinds[operation->function].push_back(*time);
   }
   result.operations = latencies.size();
   if (latencies.size() < std::max<std::uint64_t>(1, options.least_operations)) {
+    if (result.operations > 0) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("{} operations in those windows: too few to judge", latencies.size());
     return result;
   }
@@ -71,6 +75,9 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
     result.budget->observed = seconds(of_kind) * kMilliseconds;
     result.summary +=
         fmt::format("; but {} of {} {} operations is {}", quantile, times.size(), to_string(kind), human(of_kind));
+  }
+  if (result.judgement == Judgement::kFail) {
+    for (const Operation* one : late) add_violation(result, ViolationClass::kSlow, history, one->intended, one->end);
   }
   const bool confirmed =
       static_cast<double>(answered_in_time) >= options.quantile * static_cast<double>(latencies.size());

@@ -80,6 +80,7 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   const std::vector<const Operation*> operations = operations_of(history, options.workload);
   for (const Operation* one : operations) result.operations += !one->final && is(*one, options.which) ? 1 : 0;
   if (result.operations < options.least_operations) {
+    if (result.operations > 0) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("{} operations are too few to judge", result.operations);
     return result;
   }
@@ -113,6 +114,12 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
         Budget{result.check + " in total", seconds(*options.total), seconds(total), "s", options.total_source, true};
   } else {
     result.judgement = back ? Judgement::kPass : Judgement::kInconclusive;
+  }
+  if (result.judgement == Judgement::kFail && !outages.empty()) {
+    add_downtime(result, history, std::ranges::max(outages, {}, &Outage::length)).count = outages.size();
+  } else if (!back) {
+    add_downtime(result, history, std::ranges::max(outages, {}, &Outage::end)).count = outages.size();
+    result.undecided = Undecided::kTooShort;
   }
   return result;
 }

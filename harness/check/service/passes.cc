@@ -8,6 +8,7 @@
 
 #include "harness/check/evidence.h"
 #include "harness/check/exemptions.h"
+#include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
@@ -137,6 +138,8 @@ class RoundJudge {
     result.summary = std::move(summary);
     result.operations = select([&](const auto& round) { return counts(round); }).size();
     for (const RecordedRound* round : shown) {
+      if (judgement == Judgement::kFail)
+        add_violation(result, ViolationClass::kOther, history_, round->start, round->end());
       const Window* const fault = fault_during(*round);
       add_finding(result, fmt::format("the round at {}{} took {}: {}", history_.when(round->start),
                                       fault == nullptr ? "" : ", during " + fault->what + ",", human(round->took),

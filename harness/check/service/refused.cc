@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "harness/check/violations.h"
 #include "harness/check/windows.h"
 #include "harness/history/begun.h"
 
@@ -45,9 +46,11 @@ CheckResult check_refused(const History& history, const RefusedOptions& options)
     if (!within) continue;
     ++result.operations;
     if (!let_through(history, *operation, options.what)) continue;
+    add_violation(result, ViolationClass::kUnsafe, history, {{"served: ", operation}});
     if (++passed <= kShown) result.evidence.push_back(history.describe(*operation));
   }
   if (result.operations < options.least_operations) {
+    if (result.operations > 0) result.undecided = Undecided::kTooShort;
     result.summary = fmt::format("{} operations were tried during a fault, {} are needed", result.operations,
                                  options.least_operations);
     Duration longest{};

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "harness/check/violations.h"
+
 namespace chamber {
 namespace {
 
@@ -13,6 +15,7 @@ CheckResult check_split_brain(const History& history) {
     if (event.subject != kNoSplitBrain) continue;
     if (event.kind == EventKind::kBroken) {
       result.judgement = Judgement::kFail;
+      add_violation(result, ViolationClass::kUnsafe, history, event.at, event.at);
       result.summary = fmt::format("split brain at {}: {}", history.when(event.at), event.detail);
       return result;
     }

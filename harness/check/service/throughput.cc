@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "harness/check/violations.h"
+
 namespace chamber {
 namespace {
 
@@ -45,6 +47,7 @@ CheckResult check_throughput(const History& history, const ThroughputOptions& op
   const auto from = load_start(history, options.workload);
   const auto to = load_end(history, options.workload);
   if (!from || !to || *from + options.over > *to) {
+    if (from && to) result.undecided = Undecided::kTooShort;
     result.summary = from && to ? fmt::format("the load was shorter than {}", human(options.over))
                                 : "the load's start and end are not in the history";
     return result;
@@ -62,6 +65,8 @@ CheckResult check_throughput(const History& history, const ThroughputOptions& op
   const double observed = static_cast<double>(worst.served) / seconds(options.over);
   result.budget = Budget{result.check, options.at_least, observed, "/s", "scenario", false};
   result.judgement = observed >= options.at_least ? Judgement::kPass : Judgement::kFail;
+  if (result.judgement == Judgement::kFail)
+    add_violation(result, ViolationClass::kSlow, history, worst.from, worst.from + options.over);
   result.summary = fmt::format("in the worst {}, {:.1f} {} per second were served, {:.1f} required",
                                human(options.over), observed, to_string(options.which), options.at_least);
   result.evidence.push_back(fmt::format("from {:.3f} s after the start of the load, {} were served",

@@ -125,6 +125,10 @@ inline void expect_agreement(const std::function<Answers(Random&, const History&
       const History history = served_history(random);
       const Answers answers = ask(random, history);
       ++seen[answers.expected];
+      if (answers.result.judgement != Judgement::kInconclusive) {
+        ASSERT_EQ(answers.result.violations.empty(), answers.result.judgement == Judgement::kPass)
+            << answers.result.summary;
+      }
       if (answers.result.judgement == answers.expected) continue;
       testing::Message shown;
       for (const Operation& operation : history.operations) shown << history.describe(operation) << "\n";
