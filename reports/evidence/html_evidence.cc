@@ -16,10 +16,13 @@ std::string headed_table(std::initializer_list<std::string_view> heads, const st
 std::string outage_card(const std::string& workload, const OutageSpan& outage) {
   std::string rows;
   for (const OutagePart& part : outage.parts) {
+    std::string evidence = escape_markup(part.evidence);
+    for (const std::string& warning : part.warnings)
+      evidence += fmt::format("<p class=\"soft\">{}</p>", escape_markup(warning));
     rows += fmt::format(
         "<tr><th scope=\"row\"><span class=\"key part-{0}\"></span>{0}</th><td>{1}</td>"
         "<td class=\"small\">{2}</td><td><code>{3}</code></td></tr>\n",
-        to_string(part.phase), seconds_text(part.length_s()), escape_markup(part.evidence),
+        to_string(part.phase), seconds_text(part.length_s()), evidence,
         escape_markup(part.value.empty() ? part.setting : part.setting + "=" + part.value));
   }
   return fmt::format(

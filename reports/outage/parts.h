@@ -13,8 +13,6 @@
 
 namespace chamber {
 
-struct RunEvidence;
-
 enum class OutagePhase : std::uint8_t {
   kFault,
   kDetection,
@@ -23,17 +21,25 @@ enum class OutagePhase : std::uint8_t {
   kFailover,
   kRouting,
   kClient,
+  kShutdown,
+  kSetup,
+  kDependency,
   kUnattributed
 };
 [[nodiscard]] std::string_view to_string(OutagePhase phase);
+// In a sentence: "client recovery".
+[[nodiscard]] std::string_view phase_label(OutagePhase phase);
 
 struct OutagePart {
   OutagePhase phase = OutagePhase::kUnattributed;
   double start_s = 0;  // on the run's clock
   double end_s = 0;
   std::string evidence = {};
-  std::string setting = {};  // that governs its length; may be empty
-  std::string value = {};    // of that setting; may be empty
+  std::string setting = {};                // that governs its length; may be empty
+  std::string value = {};                  // of that setting; may be empty
+  std::vector<std::string> warnings = {};  // 'vault-0 logged "…"', the most telling first; only without a setting
+  std::string next = {};                   // see OutageAdvice
+  std::vector<std::string> overrides = {};
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };
@@ -47,15 +53,15 @@ class OutageSplitter {
   [[nodiscard]] std::vector<OutagePart> split(const std::string& workload, double start_s, double end_s) const;
 
  private:
+  struct Run;
+
   const History& history_;
-  std::shared_ptr<const RunEvidence> run_;
+  std::shared_ptr<const Run> run_;
   std::string problem_;  // why run_ is null
 };
 
 [[nodiscard]] document::Shape<OutagePart> outage_part_shape();
-// "detection 7.20 s, election 1.10 s, routing 200 ms". Empty if nothing is attributed.
+// "detection 7.20 s, election 1.10 s, routing 200 ms": the sum of each kind. Empty if nothing is attributed.
 [[nodiscard]] std::string parts_text(const std::vector<OutagePart>& parts);
-// A sentence that names the setting behind the longest part. Empty if it has none.
-[[nodiscard]] std::string parts_advice(const std::vector<OutagePart>& parts);
 
 }  // namespace chamber

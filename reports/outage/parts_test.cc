@@ -1,5 +1,6 @@
 #include "reports/outage/parts.h"
 
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
 #include <fstream>
@@ -7,12 +8,17 @@
 
 #include "harness/history/test_files.h"
 #include "harness/history/test_seeds.h"
+#include "reports/outage/advice.h"
+#include "reports/run/log_line.h"
 #include "reports/run/test_runs.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
+
+using testing::HasSubstr;
+using testing::Not;
 
 class OutagePartsTest : public testing::Test {
  protected:
@@ -27,14 +33,16 @@ class OutagePartsTest : public testing::Test {
     role(0, "vault.leader", "vault-0");
   }
   void plan(const std::vector<std::string>& overrides) {
+    overrides_ = overrides;
     const std::string text = R"(
 name: parts
 about: A test.
-stack: {vault: 3, postgres: 3, identity: 1}
+stack: {vault: 3, postgres: 3, identity: 1, pooler: 1}
 load:
   - {workload: postgres.append, as: rows, rate: 10/s, timeout: 2s}
   - {workload: vault.register, rate: 10/s}
   - {workload: identity.token, rate: 10/s}
+  - {workload: pooler.append, rate: 10/s}
 duration: 60s
 checks: [{outage: rows, at_most: 1s}]
 )";
@@ -57,19 +65,48 @@ checks: [{outage: rows, at_most: 1s}]
   }
   void promote(double s, const std::string& node) {
     line(s, node, "WARNING: Request failed to a member, password=hunter2");
+    line(s + 0.5, node, "INFO: promoted self to leader by acquiring session lock");
     line(s + 1, node, kReady);
     role(s + 1.25, "postgres.primary", node);
     line(s + 1.5, "loadbalancer-0", "Server postgres/" + node + " is UP, reason: Layer7 check passed");
+  }
+  void elect(double s, double ready_s, bool after_timeout = true) {
+    if (after_timeout) line(s, "vault-2", "heartbeat timeout reached, starting election");
+    line(s, "vault-2", "entering candidate state");
+    line(s + 0.5, "vault-2", "election won");
+    line(ready_s, "vault-2", "post-unseal setup complete");
+    role(ready_s + 0.25, "vault.leader", "vault-2");
+  }
+  void demote(double s, double stopped_s) {
+    line(s, "postgres-0", "INFO: demoting self because DCS is not accessible and I was a leader");
+    line(s, "postgres-0", "LOG:  received fast shutdown request");
+    line(stopped_s, "postgres-0", "LOG:  database system is shut down");
+    line(stopped_s + 1, "postgres-0", "LOG:  database system is ready to accept read-only connections");
+  }
+  void forget() {
+    std::filesystem::remove_all(folder_ / "logs");
+    history_ = {};
+    SetUp();
+  }
+  // The overrides of the last split, which must give a valid plan.
+  std::string remedy() {
+    std::vector<std::string> all = overrides_;
+    all.insert(all.end(), advice_.overrides.begin(), advice_.overrides.end());
+    plan(all);
+    return fmt::format("{}", fmt::join(advice_.overrides, " "));
   }
   std::string split(const char* workload, double start_s, double end_s) {
     std::ofstream(folder_ / "run.json") << to_json(record_);
     history_.sort();
     parts_ = OutageSplitter(folder_ / "", history_).split(workload, start_s, end_s);
+    OutageSpan outage;
+    outage.parts = parts_;
+    advice_ = outage_advice({}, outage);
     std::string text;
     for (const OutagePart& part : parts_) {
       EXPECT_EQ(part.start_s, std::exchange(start_s, part.end_s));
       EXPECT_GT(part.length_s(), 0);
-      EXPECT_THAT(part.evidence, testing::Not(testing::HasSubstr("hunter2")));
+      EXPECT_THAT(part.evidence + testing::PrintToString(part.warnings), Not(HasSubstr("hunter2")));
       text += fmt::format("{}{} {:.3g}", text.empty() ? "" : ", ", to_string(part.phase), part.length_s());
     }
     EXPECT_EQ(start_s, end_s);
@@ -80,33 +117,177 @@ checks: [{outage: rows, at_most: 1s}]
   History history_;
   RunRecord record_ = test_record();
   std::vector<OutagePart> parts_;
+  OutageAdvice advice_;
+  std::vector<std::string> overrides_;
 };
 
-TEST_F(OutagePartsTest, AFailoverHasFourPartsAndNamesTheSettingThatWasInEffect) {
-  fault("kill postgres-0", 4, 9);
-  promote(12, "postgres-1");
-  EXPECT_EQ(split("rows", 4, 14), "detection 8, election 1, routing 0.5, client 0.5");
-  EXPECT_EQ(parts_advice(parts_), "The longest part, detection, depends on stack.postgres.ttl (8s).");
-
-  plan({"stack.postgres.patroni_config={ttl: 30}"});
-  write_bytes(folder_ / "budgets.json", R"({"patroni.demotion_budget": {"value": 30.0}})");
-  split("rows", 4, 14);
-  EXPECT_THAT(parts_advice(parts_), testing::EndsWith("ttl in stack.postgres.patroni_config (30s)."));
-
-  record_.substrate = "attached";
-  split("rows", 4, 14);
-  EXPECT_THAT(parts_advice(parts_), testing::HasSubstr("Patroni's ttl"));
+TEST_F(OutagePartsTest, ATimerIsNamedOnlyIfTheLengthFits) {
+  fault("kill postgres-0", 4, 30);
+  promote(16, "postgres-1");
+  plan({"stack.postgres.ttl=12s"});
+  EXPECT_EQ(split("rows", 4, 18), "detection 12, election 0.5, setup 0.5, routing 0.5, client 0.5");
+  EXPECT_THAT(advice_.cause, testing::EndsWith("It depends on stack.postgres.ttl (12s)."));
+  plan({"stack.postgres.ttl=30s"});
+  EXPECT_EQ(split("rows", 4, 16), "detection 12");
+  EXPECT_EQ(parts_.front().setting, "");
+  plan({"stack.postgres.ttl=7s"});
+  EXPECT_EQ(split("rows", 4, 16), "unattributed 12");
 }
 
-TEST_F(OutagePartsTest, AnOperatorsFailoverHasItsOwnStepsAndSettings) {
+TEST_F(OutagePartsTest, ALowerTtlKeepsPatronisRules) {
+  const auto remedy_for = [&](double ttl_s, const std::string& settings) {
+    forget();
+    plan({"stack.postgres={nodes: 3, " + settings + "}"});
+    fault("kill postgres-0", 4, 55);
+    promote(4 + ttl_s, "postgres-1");
+    split("rows", 4, 5 + ttl_s);
+    return remedy();
+  };
+  EXPECT_EQ(remedy_for(12, "ttl: 12s, loop_wait: 6s"), "stack.postgres.ttl=7s stack.postgres.loop_wait=1s");
+  EXPECT_THAT(advice_.next, HasSubstr("since version 3.2"));
+  EXPECT_EQ(remedy_for(30, "ttl: 30s, loop_wait: 10s, retry_timeout: 10s"),
+            "stack.postgres.ttl=20s stack.postgres.retry_timeout=5s");
+  EXPECT_EQ(remedy_for(30, "patroni: 4.1.6, patroni_config: {ttl: 30, retry_timeout: 10}"),
+            "stack.postgres.patroni_config.ttl=20 stack.postgres.patroni_config.retry_timeout=5");
+  EXPECT_EQ(remedy_for(30, "ttl: 30s, patroni_config: {ttl: 30}"),
+            "stack.postgres.ttl=20s stack.postgres.patroni_config.ttl=20");
+  EXPECT_EQ(remedy_for(20, "patroni: 4.1.6"), "");
+  EXPECT_THAT(advice_.next, HasSubstr("at its minimum"));
+  EXPECT_EQ(remedy_for(7, "ttl: 7s"), "");
+  EXPECT_THAT(advice_.next, HasSubstr("at its minimum"));
+}
+
+TEST_F(OutagePartsTest, VaultsMultiplierIsLoweredWhereItWasWritten) {
+  fault("kill vault-0", 4, 30);
+  elect(7, 8);
+  split("vault.register", 4, 8);
+  EXPECT_THAT(advice_.next, HasSubstr("performance_multiplier is at its minimum"));
+  for (const std::string written : {"performance_multiplier=2", "config={storage: {raft: {performance_multiplier: 2}}}",
+                                    "config={storage.raft.performance_multiplier: 2}"}) {
+    plan({"stack.vault." + written});
+    split("vault.register", 4, 8);
+    EXPECT_NE(remedy(), "");
+    split("vault.register", 4, 8);
+    EXPECT_EQ(parts_.front().value, "1") << written;
+  }
+}
+
+TEST_F(OutagePartsTest, APlatformGetsNoOverrides) {
+  record_.platform = RunRecord::Platform{"platform.yaml"};
+  fault("kill postgres-0", 4, 50);
+  promote(30, "postgres-1");
+  EXPECT_EQ(split("rows", 4, 30), "detection 26");
+  EXPECT_EQ(advice_.next, "");
+  write_bytes(folder_ / "budgets.json", R"({"patroni.demotion_budget": {"value": 30.0}})");
+  split("rows", 4, 30);
+  EXPECT_THAT(advice_.next, HasSubstr("Lower Patroni's ttl in the platform's own configuration"));
+  EXPECT_EQ(remedy(), "");
+}
+
+TEST_F(OutagePartsTest, AWaitForTheSealIsTheNewLeadersSetup) {
+  fault("pause transit-0", 2, 18);
+  fault("kill vault-0", 4, 20);
+  for (const double s : {7, 8, 9}) line(s, "vault-2", "[ERROR] failed to heartbeat to");
+  line(16, "vault-2", R"({"@level":"warn","@message":"error encrypting with seal"})");
+  elect(6, 16.5);
+  EXPECT_EQ(split("vault.register", 4, 16.5), "detection 2, election 0.5, setup 10");
+  EXPECT_THAT(advice_.cause, HasSubstr("vault-2 logged \"error encrypting with seal\""));
+  EXPECT_THAT(advice_.cause + advice_.next, Not(HasSubstr("multiplier")));
+}
+
+TEST_F(OutagePartsTest, TimeBeforeAKillIsShownWithItsWarnings) {
+  fault("vault.block-audit vault-0", 2, 16);
+  fault("kill vault-0", 12, 18);
+  for (const double s : {0.5, 3.0, 4.0}) line(s, "vault-0", "[WARN] as on any day");
+  line(5, "vault-0", "[ERROR] failed to audit request, password=hunter2");
+  elect(14, 15);
+  EXPECT_EQ(split("vault.register", 2, 15), "unattributed 10, detection 2, election 0.5, setup 0.5");
+  EXPECT_THAT(advice_.cause,
+              HasSubstr("during \"vault.block-audit vault-0\". In that time vault-0 logged \"failed to audit"));
+  record_.secrets->found = {"the root token in logs/vault-0.server.log"};
+  split("vault.register", 2, 15);
+  EXPECT_THAT(parts_.front().warnings, testing::IsEmpty());
+}
+
+TEST_F(OutagePartsTest, APrimaryThatDemotedItselfWaitsForItsDcs) {
+  fault("stall_disk dcs-0, dcs-1, dcs-2", 3, 25);
+  demote(17.5, 18);
+  promote(25.5, "postgres-0");
+  EXPECT_EQ(split("rows", 17.5, 27), "dependency 8, election 0.5, setup 0.5, routing 0.5");
+  EXPECT_EQ(remedy(), "stack.postgres.failsafe=true");
+  split("rows", 17.5, 27);
+  EXPECT_EQ(parts_.front().setting, "");
+}
+
+TEST_F(OutagePartsTest, AShutdownOutlastsTheLossOfTheDcs) {
+  fault("pause postgres-1", 2, 29.5);
+  fault("pause dcs-0, dcs-1, dcs-2", 3, 12);
+  demote(6, 30);
+  promote(31, "postgres-0");
+  EXPECT_EQ(split("rows", 6, 32), "dependency 6, shutdown 18, restart 1, election 0.5, setup 0.5");
+  EXPECT_THAT(advice_.cause, HasSubstr("500 ms after \"pause postgres-1\" was undone"));
+  EXPECT_THAT(parts_, testing::Each(testing::Field(&OutagePart::setting, "")));
+}
+
+TEST_F(OutagePartsTest, AStandbyThatLagsTooFarLeavesTheWaitForThePrimary) {
+  plan({"faults=[{at: 2s, do: partition, target: postgres.primary, to: postgres.replica, for: 20s}]"});
+  fault("partition postgres-0", 2, 22);
+  fault("kill postgres-0", 5, 37);
+  line(13, "postgres-1", "INFO: My wal position exceeds maximum replication lag");
+  line(40, "postgres-0", "LOG:  database system is ready to accept read-only connections");
+  promote(40, "postgres-0");
+  EXPECT_EQ(split("rows", 5, 41), "fault 32, restart 3, election 0.5, setup 0.5");
+  EXPECT_THAT(remedy(), HasSubstr("patroni_config.maximum_lag_on_failover="));
+}
+
+TEST_F(OutagePartsTest, APoolerBacksOffAfterASwitchover) {
+  plan({"stack.pooler.server_login_retry=15s"});
+  line(4, "postgres-0", "LOG:  received fast shutdown request");
+  line(4.5, "postgres-0", "LOG:  database system is shut down");
+  line(5, "postgres-0", "INFO: Leader key released");
+  promote(5.5, "postgres-1");
+  line(18.9, "pooler-0", "WARNING pooler error: server login has been failing, try again later");
+  EXPECT_EQ(split("pooler.append", 4, 19), "shutdown 1, election 1, setup 0.5, routing 0.5, client 12");
+  EXPECT_EQ(remedy(), "stack.pooler.server_login_retry=7s");
+}
+
+TEST_F(OutagePartsTest, ASealedLeaderHandsOver) {
+  fault("vault.seal vault-0", 4, 14);
+  line(4, "vault-0", "pre-seal teardown starting");
+  line(5, "vault-0", "pre-seal teardown complete");
+  elect(5, 6, false);
+  EXPECT_EQ(split("vault.register", 4, 6), "shutdown 1, election 0.5, setup 0.5");
+  EXPECT_THAT(parts_, testing::Each(testing::Field(&OutagePart::setting, "")));
+}
+
+TEST_F(OutagePartsTest, AnOperatorsFailoverHasItsOwnSteps) {
   record_.engines = {{"postgres", "postgresql", "15.18", "cloudnative-pg/cloudnative-pg", {}}};
   fault("stop_node postgres-0", 4, 58);
   line(44, "pgoperator-0", "Current primary isn't healthy, initiating a failover");
   line(50, "postgres-1", kReady);
   role(50.5, "postgres.primary", "postgres-1");
-  EXPECT_THAT(split("rows", 4, 50), "detection 40, election 6");
-  EXPECT_THAT(parts_advice(parts_), testing::HasSubstr("failoverDelay"));
-  EXPECT_THAT(parts_advice(parts_), testing::Not(testing::ContainsRegex("Patroni|ttl")));
+  EXPECT_EQ(split("rows", 4, 50), "detection 40, election 6");
+  EXPECT_EQ(parts_.front().setting, "");
+  for (const char* text : {"This is the former primary instance", "This is an old primary node"}) {
+    forget();
+    line(4, "postgres-0", text);
+    line(6, "postgres-0", "database system is shut down");
+    line(9, "postgres-1", kReady);
+    role(9.5, "postgres.primary", "postgres-1");
+    EXPECT_EQ(split("rows", 4, 9), "shutdown 2, election 3");
+  }
+}
+
+TEST_F(OutagePartsTest, ALostSynchronousStandbyIsReplacedInEachMode) {
+  for (const char* text : {"Assigning synchronous standby status to", "Setting synchronous replication to 1 of 1",
+                           "Assigning synchronous_standby_names to"}) {
+    forget();
+    role(0, "postgres.sync", "postgres-1");
+    fault("pause postgres-1", 4, 30);
+    line(12, "postgres-0", text);
+    line(13, "postgres-0", "standby \"postgres-2\" is now a candidate for quorum synchronous standby");
+    EXPECT_EQ(split("rows", 4, 13), "detection 8, election 1");
+  }
 }
 
 TEST_F(OutagePartsTest, ASingleServerWithoutAManagerHoldsNoElection) {
@@ -115,90 +296,95 @@ TEST_F(OutagePartsTest, ASingleServerWithoutAManagerHoldsNoElection) {
   role(4.5, "postgres.primary", "");
   line(15, "postgres-0", kReady);
   role(15.5, "postgres.primary", "postgres-0");
-  EXPECT_EQ(split("rows", 4, 15), "fault 3, restart 8");
   EXPECT_EQ(split("rows", 3, 15), "unattributed 1, fault 3, restart 8");
-  EXPECT_THAT(parts_advice(parts_), testing::Not(testing::HasSubstr("ttl")));
 }
 
-TEST_F(OutagePartsTest, OnlyADependentServiceIsBlamedForALongTail) {
+TEST_F(OutagePartsTest, OnlyADependentServiceWithoutAnotherFaultIsBlamedForALongTail) {
+  fault("kill postgres-0", 4, 50);
   promote(12, "postgres-1");
-  fault("delay identity-0", 30, 35);
-  EXPECT_EQ(split("identity.token", 4, 32), "detection 8, election 1, routing 0.5, client 16.5, unattributed 2");
-  EXPECT_EQ(split("rows", 4, 30), "detection 8, election 1, routing 0.5, unattributed 16.5");
-  EXPECT_EQ(parts_advice(parts_), "");
-  EXPECT_EQ(split("vault.register", 4, 30), "unattributed 26");
+  EXPECT_THAT(split("identity.token", 4, 30), testing::EndsWith("routing 0.5, client 16.5"));
+  EXPECT_THAT(split("rows", 4, 30), testing::EndsWith("routing 0.5, unattributed 16.5"));
+  fault("delay identity-0", 10, 29);
+  EXPECT_THAT(split("identity.token", 4, 30), testing::EndsWith("unattributed 15.5, unattributed 1"));
+  EXPECT_EQ(split("vault.register", 4, 20), "unattributed 6, unattributed 10");
   EXPECT_EQ(parts_text(parts_), "");
 }
 
-TEST_F(OutagePartsTest, AClientIsNotBlamedWhileTheLoadBalancerHasNoServer) {
-  line(5, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
-  role(12, "postgres.primary", "postgres-1");
-  EXPECT_EQ(split("identity.token", 4, 20), "failover 8, unattributed 8");
+TEST_F(OutagePartsTest, WithoutLogsAFailoverIsOnePartAndNamesNothing) {
+  fault("kill postgres-0", 6, 50);
+  role(14, "postgres.primary", "postgres-1");
+  EXPECT_EQ(split("identity.token", 4, 20), "unattributed 2, failover 8, unattributed 6");
+  EXPECT_EQ(parts_[1].setting, "");
 }
 
 TEST_F(OutagePartsTest, TwoFailoversInOneOutage) {
   fault("kill postgres-0", 4, 50);
   promote(12, "postgres-1");
-  fault("kill postgres-1", 13.5, 50);
-  promote(20, "postgres-2");
-  EXPECT_EQ(split("rows", 4, 21.5), "detection 8, election 1, routing 0.5, detection 6.5, election 1, routing 0.5");
-}
-
-TEST_F(OutagePartsTest, ASwitchoverHasNoDetection) {
-  line(4.5, "postgres-0", "INFO: Leader key released");
-  promote(5, "postgres-1");
-  EXPECT_EQ(split("rows", 4, 6.5), "election 2, routing 0.5");
-  EXPECT_EQ(split("rows", 4, 5.5), "election 1.5");
-}
-
-TEST_F(OutagePartsTest, TimeBeforeTheLeaderFailedIsNoPartOfItsFailover) {
-  fault("kill vault-0", 10, 20);
-  role(12, "vault.leader", "vault-1");
-  EXPECT_EQ(split("vault.register", 4, 12), "unattributed 6, failover 2");
+  fault("kill postgres-1", 13.75, 50);
+  promote(21, "postgres-2");
+  EXPECT_EQ(split("rows", 4, 22),
+            "detection 8, election 0.5, setup 0.5, routing 0.5, detection 7.5, election 0.5, setup 0.5");
+  EXPECT_THAT(parts_text(parts_), testing::StartsWith("detection 15.5 s, election 1"));
 }
 
 TEST_F(OutagePartsTest, ARestartInPlaceDoesNotDependOnTheTtl) {
+  fault("crash postgres-0", 4, 4.1);
   line(5, "postgres-0", "INFO: starting primary after failure");
   line(7, "postgres-0", kReady);
   EXPECT_EQ(split("rows", 4, 7), "detection 1, restart 2");
   EXPECT_EQ(parts_.front().setting, "stack.postgres.loop_wait");
 }
 
-TEST_F(OutagePartsTest, ALeaderThatReloadsItsDataHasNoElection) {
-  line(9, "vault-0", "post-unseal setup complete");
-  EXPECT_EQ(split("vault.register", 4, 9), "restart 5");
-  EXPECT_EQ(parts_advice(parts_), "");
-}
-
 TEST_F(OutagePartsTest, TimeWithoutAQuorumIsNoElection) {
   fault("pause vault-0, vault-1", 4, 20);
   line(5, "vault-2", "heartbeat timeout reached, starting election");
-  line(22, "vault-2", "post-unseal setup complete");
-  role(22.25, "vault.leader", "vault-2");
-  EXPECT_EQ(split("vault.register", 4, 22), "fault 16, failover 2");
+  line(5, "vault-2", "entering candidate state");
+  elect(21, 22, false);
+  EXPECT_EQ(split("vault.register", 4, 22), "fault 16, unattributed 1, election 0.5, setup 0.5");
+  EXPECT_EQ(split("identity.token", 4, 20), "unattributed 16");
 }
 
 TEST_F(OutagePartsTest, VaultRoutesUntilItsStandbysKnowTheLeader) {
-  line(6, "vault-2", "heartbeat timeout reached, starting election");
-  line(7, "vault-2", "post-unseal setup complete");
+  fault("kill vault-0", 4, 20);
+  elect(6, 7);
   line(7.5, "vault-1", "post-unseal setup complete");
-  role(7.25, "vault.leader", "vault-2");
   Operation& refused = history_.operations.emplace_back();
   refused.start = at(8);
   refused.workload = history_.intern("vault.register");
   refused.error = history_.intern("no active node");
-  EXPECT_EQ(split("vault.register", 4, 8.5), "detection 2, election 1, routing 1, client 0.5");
+  EXPECT_EQ(split("vault.register", 4, 8.5), "detection 2, election 0.5, setup 0.5, routing 1, client 0.5");
   fault("skew_clock vault-2", 1, 30);
   EXPECT_EQ(split("vault.register", 4, 8.5), "failover 3.25, routing 0.75, client 0.5");
 }
 
-TEST_F(OutagePartsTest, AnOutageWithoutAFailoverWaitsForTheFault) {
+TEST_F(OutagePartsTest, AFaultExplainsOnlyAnOutageThatSpansIt) {
   fault("pause identity-0", 4, 8);
   EXPECT_EQ(split("identity.token", 4, 9), "fault 4, unattributed 1");
-  EXPECT_EQ(parts_.front().setting, "stack.identity.nodes");
-  EXPECT_EQ(split("rows", 4, 9), "unattributed 5");
-  fault("pause postgres-0", 20, 23);
-  EXPECT_EQ(split("rows", 20, 23), "fault 3");
+  EXPECT_EQ(split("rows", 4, 8), "unattributed 4");
+  fault("pause postgres-0", 20, 25);
+  EXPECT_EQ(split("rows", 20, 25), "fault 5");
+  EXPECT_EQ(split("rows", 20, 22), "unattributed 2");
+}
+
+TEST(WarningMessage, IsOneLineWithoutItsTimeAndLevel) {
+  const std::map<std::string, std::string> messages = {
+      {"2027-01-03 02:24:07.573 UTC [146] FATAL:  too many clients", "too many clients"},
+      {"2027-01-03 02:24:07,573 ERROR: ", ""},
+      {"2027-01-03T02:24:07+00:00 Server a/b is DOWN", "Server a/b is DOWN"},
+      {R"({"@level":"error","@message":"no audit","error":"a\nb"})", "no audit: a b"},
+      {R"({"msg":"record","record":{"error_severity":"PANIC","message":"no space"}})", "no space"}};
+  for (const auto& [text, message] : messages) {
+    EXPECT_TRUE(reads_as_warning(text)) << text;
+    EXPECT_EQ(warning_message(text), message);
+    for (const std::uint64_t seed : test_seeds()) {
+      Random random(seed);
+      std::string damaged = text;
+      for (int round = 0; round < 20; ++round) {
+        damaged[random.below(damaged.size())] = static_cast<char>(random.below(256));
+        EXPECT_THAT(warning_message(damaged), Not(HasSubstr("\n"))) << seed;
+      }
+    }
+  }
 }
 
 TEST_F(OutagePartsTest, ADamagedPlanIsNamed) {
@@ -211,15 +397,14 @@ TEST_F(OutagePartsTest, ADamagedPlanIsNamed) {
 TEST_F(OutagePartsTest, ThePartsAddUpWhateverWasRecorded) {
   for (const std::uint64_t seed : test_seeds()) {
     SCOPED_TRACE(seed);
-    std::filesystem::remove_all(folder_ / "logs");
-    history_ = {};
-    SetUp();
+    forget();
     Random random(seed);
     for (int round = 0; round < 40; ++round) {
       const std::string node = fmt::format("postgres-{}", random.below(3));
       const double s = 45 * random.unit();
       if (random.chance(0.3)) fault("kill " + node, s, s + 10 * random.unit());
       if (random.chance(0.3)) promote(50 * random.unit(), node);
+      if (random.chance(0.1)) demote(s, s + 10 * random.unit());
       if (random.chance(0.1)) line(s, node, "starting as a secondary");
       split(random.chance(0.5) ? "rows" : "identity.token", s, s + 0.01 + 14 * random.unit());
     }

@@ -18,14 +18,17 @@ struct OutagePhaseName {
   const char* doc;
 };
 
-constexpr std::array<OutagePhaseName, 8> kOutagePhases{{
+constexpr std::array<OutagePhaseName, 11> kOutagePhases{{
     {OutagePhase::kFault, "fault", "waiting for the fault to end", "No node took over until the fault was undone."},
     {OutagePhase::kDetection, "detection", "detection", "Until the failure was noticed."},
     {OutagePhase::kRestart, "restart", "restart", "A server started again."},
-    {OutagePhase::kElection, "election", "election", "Election or promotion, until the new leader served."},
+    {OutagePhase::kElection, "election", "election", "Until a new leader was chosen."},
     {OutagePhase::kFailover, "failover", "detection and election", "Both, where no log separates them."},
     {OutagePhase::kRouting, "routing", "routing", "Until requests were routed to the new leader."},
     {OutagePhase::kClient, "client", "client recovery", "Until the client or the dependent service recovered."},
+    {OutagePhase::kShutdown, "shutdown", "shutdown", "The old leader stopped."},
+    {OutagePhase::kSetup, "setup", "new leader's set-up", "From its election until the new leader served."},
+    {OutagePhase::kDependency, "dependency", "waiting for a dependency", "The server could not reach its DCS."},
     {OutagePhase::kUnattributed, "unattributed", "unattributed", "Nothing that was recorded explains it."},
 }};
 
@@ -37,6 +40,10 @@ const OutagePhaseName& outage_phase_name(OutagePhase phase) {
 
 std::string_view to_string(OutagePhase phase) {
   return outage_phase_name(phase).key;
+}
+
+std::string_view phase_label(OutagePhase phase) {
+  return outage_phase_name(phase).label;
 }
 
 document::Shape<OutagePart> outage_part_shape() {
@@ -51,22 +58,22 @@ document::Shape<OutagePart> outage_part_shape() {
       part, "length_s", document::amount(), [](const P& one) { return one.length_s(); }, "");
   return part.required("evidence", &P::evidence, document::any_text(), "")
       .required("setting", &P::setting, document::any_text(), "The setting that governs its length; may be empty.")
-      .required("value", &P::value, document::any_text(), "The setting's value in this run; empty if unknown.");
+      .required("value", &P::value, document::any_text(), "The setting's value in this run; empty if unknown.")
+      .optional("warnings", &P::warnings, document::texts(), "Some that the servers logged during it.");
 }
 
 std::string parts_text(const std::vector<OutagePart>& parts) {
   if (std::ranges::count(parts, OutagePhase::kUnattributed, &OutagePart::phase) == std::ssize(parts)) return "";
+  std::vector<std::pair<OutagePhase, double>> sums;
+  for (const OutagePart& part : parts) {
+    auto sum = std::ranges::find(sums, part.phase, &std::pair<OutagePhase, double>::first);
+    if (sum == sums.end()) sum = sums.emplace(sums.end(), part.phase, 0);
+    sum->second += part.length_s();
+  }
   std::vector<std::string> each;
-  for (const OutagePart& part : parts)
-    each.push_back(fmt::format("{} {}", outage_phase_name(part.phase).label, seconds_text(part.length_s())));
+  for (const auto& [phase, length_s] : sums)
+    each.push_back(fmt::format("{} {}", phase_label(phase), seconds_text(length_s)));
   return fmt::format("{}", fmt::join(each, ", "));
-}
-
-std::string parts_advice(const std::vector<OutagePart>& parts) {
-  const auto longest = std::ranges::max_element(parts, {}, &OutagePart::length_s);
-  if (longest == parts.end() || longest->setting.empty()) return "";
-  return fmt::format("The longest part, {}, depends on {}{}.", outage_phase_name(longest->phase).label,
-                     longest->setting, longest->value.empty() ? "" : " (" + longest->value + ")");
 }
 
 }  // namespace chamber

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <fstream>
-#include <limits>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <sstream>
 
 #include "fixtures/registry/services.h"
@@ -23,6 +23,16 @@ std::vector<std::string> names_in_event(std::string text) {
   return names;
 }
 
+// It cuts only some links, or stops only one program.
+bool is_partial_fault(const FaultRecord& fault, const language::Plan& plan) {
+  const auto is_partial = [&](const language::FaultEntry& entry) {
+    return *entry.kind == fault.kind &&
+           (entry.parameters.find("to") != nullptr || entry.parameters.find("program") != nullptr);
+  };
+  if (fault.index && *fault.index < plan.faults.size()) return is_partial(plan.faults[*fault.index]);
+  return std::ranges::any_of(plan.faults, is_partial);
+}
+
 void add_roles_and_faults(const History& history, RunEvidence& run) {
   const auto time_of = [&](Instant at) { return seconds(at - history.origin); };
   for (const Event& event : history.events) {
@@ -30,24 +40,30 @@ void add_roles_and_faults(const History& history, RunEvidence& run) {
       run.roles[event.subject].push_back({time_of(event.at), names_in_event(event.detail)});
   }
   for (const FaultRecord& fault : fault_records(history)) {
-    run.faults.push_back({fault.what, fault.kind, fault.nodes, time_of(fault.from)});
-    if (fault.undo != nullptr || fault.end != nullptr) run.faults.back().undo_s = time_of(fault.removal());
-    if (fault.end != nullptr) run.faults.back().end_s = time_of(fault.to);
+    if (fault.only_observes) continue;
+    RunEvidence::Fault made{fault.what, fault.kind, fault.nodes, time_of(fault.from)};
+    if (fault.undo != nullptr || fault.end != nullptr) made.undo_s = time_of(fault.removal());
+    if (fault.end != nullptr) made.end_s = time_of(fault.to);
+    if (const language::FaultSpec* const spec = language::standard_vocabulary().fault(fault.kind)) {
+      made.lasts = spec->lasting != language::Lasting::kNo;
+      made.takes_away = spec->stops_service && !spec->effects.replaces_pod && !is_partial_fault(fault, run.plan);
+      made.effects = spec->effects;
+      made.moves_role = spec->moves_role;
+    }
+    run.faults.push_back(std::move(made));
   }
 }
 
 // Each up to the name of a node, if it has one.
 std::vector<std::string> texts_of_steps(const RunEvidence& run) {
-  std::vector<std::string> found;
+  std::set<std::string> found;
   for (const auto& [component, all] : run.failovers) {
-    for (const FailoverSteps& of : all) {
-      for (const FailoverStep* step : {&of.handed_over, &of.started, &of.detected, &of.ready, &of.routed}) {
-        for (const std::string& text : step->logs)
-          found.push_back(text.substr(0, std::min(text.find("NEW"), text.find("OLD"))));
-      }
+    for (const FailoverSteps& steps : all) {
+      for (const std::string& text : steps.texts())
+        found.insert(text.substr(0, std::min(text.find("NEW"), text.find("OLD"))));
     }
   }
-  return found;
+  return {found.begin(), found.end()};
 }
 
 // By node: the timestamps that it may have logged with a wrong clock. A long run skews every node at some time.
@@ -57,7 +73,7 @@ auto skewed_periods(const RunEvidence& run) {
     if (*fault.kind != "skew_clock") continue;
     if (const auto by = fault.parameters.get<Duration>("by")) most_s = std::max(most_s.value_or(0), seconds(*by));
   }
-  const double margin_s = most_s.value_or(std::numeric_limits<double>::infinity());
+  const double margin_s = most_s.value_or(kNeverS);
   std::map<std::string, std::vector<std::pair<double, double>>> periods;
   for (const RunEvidence::Fault& fault : run.faults) {
     if (fault.kind != "skew_clock") continue;
@@ -78,7 +94,36 @@ std::map<std::string, double> saved_budget_values(const std::filesystem::path& f
   return values;
 }
 
+void add_log_lines(FoundLogLines found, RunEvidence& run) {
+  auto skewed = skewed_periods(run);
+  const auto has_true_time = [&](const std::string& node, double at_s) {
+    return std::ranges::none_of(skewed[node],
+                                [&](const auto& period) { return period.first <= at_s && at_s <= period.second; });
+  };
+  const auto node_of = [](const std::string& source) { return source.substr(0, source.find('.')); };
+  for (ServerLogs::Line& line : found.wanted) {
+    const std::string node = node_of(line.source);
+    if (has_true_time(node, line.at_s)) run.lines.push_back({line.at_s, node, std::move(line.text)});
+  }
+  for (LoggedWarning& warning : found.warnings) {
+    warning.source = node_of(warning.source);
+    if (has_true_time(warning.source, warning.at_s)) run.warnings.push_back(std::move(warning));
+  }
+}
+
 }  // namespace
+
+bool is_node_of(const std::string& node, const std::string& component) {
+  return node.substr(0, node.rfind('-')) == component;
+}
+
+bool RunEvidence::Fault::targets(const std::string& node) const {
+  return std::ranges::count(nodes, node) > 0;
+}
+
+bool RunEvidence::Fault::targets_component(const std::string& component) const {
+  return std::ranges::any_of(nodes, [&](const std::string& node) { return is_node_of(node, component); });
+}
 
 std::vector<std::string> RunEvidence::components_of(const language::LoadEntry& load) const {
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
@@ -91,26 +136,13 @@ std::vector<std::string> RunEvidence::components_of(const language::LoadEntry& l
     if (spec == nullptr || plan.stack.find(spec->name) == nullptr || std::ranges::count(found, spec->name) > 0)
       continue;
     found.push_back(spec->name);
-    queue.insert(queue.end(), spec->needs.begin(), spec->needs.end());
-  }
-  return found;
-}
-
-RunEvidence::Setting RunEvidence::setting_of(const FailoverStep& step) const {
-  if (!is_built_in || step.setting.empty()) return {step.elsewhere, ""};
-  Setting found{step.setting, ""};
-  for (const language::ResolvedComponent& component : plan.stack.components) {
-    const std::string prefix = "stack." + component.name + ".";
-    if (!step.setting.starts_with(prefix)) continue;
-    const std::string key = step.setting.substr(prefix.size());
-    if (const auto* const own = component.settings.find(key)) found.value = document::to_text(own->value);
-    // A setting that holds the server's own configuration, as JSON, overrides it.
-    for (const auto& [name, other] : component.settings.all()) {
-      if (document::to_text(other.value).find(key + "\":") != std::string::npos)
-        found = {fmt::format("{} in {}{}", key, prefix, name), ""};
+    const auto is_spared = [&](const FailoverSteps& steps) {
+      return std::ranges::count(steps.not_needed_by, spec->name) > 0;
+    };
+    for (const std::string& need : spec->needs) {
+      if (failovers.contains(need) && std::ranges::none_of(failovers.at(need), is_spared)) queue.push_back(need);
     }
   }
-  if (budgets_s.contains(step.budget)) found.value = fmt::format("{:g}s", budgets_s.at(step.budget));
   return found;
 }
 
@@ -124,22 +156,23 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   const auto saved = nlohmann::json::parse(std::ifstream(folder / kRunFile), nullptr, false);
   if (!saved.is_object()) return fail(ErrorKind::kInput, "{} cannot be read", kRunFile);
   const RunRecord record = CHAMBER_TRY(run_record_from_json(saved));
-  run.is_built_in = !record.platform && record.substrate != "attached";
-  run.budgets_s = saved_budget_values(folder);
+  const bool is_built_in = !record.platform && record.substrate != "attached";
+  const std::map<std::string, double> budgets_s = saved_budget_values(folder);
   for (const language::ResolvedComponent& component : run.plan.stack.components) {
     const auto engine = std::ranges::find(record.engines, component.name, &RunRecord::Engine::component);
     run.failovers[component.name] =
         CHAMBER_TRY(failover_steps_of(component.name, engine == record.engines.end() ? "" : engine->source));
+    for (const FailoverSteps& steps : run.failovers.at(component.name)) {
+      for (const GovernedStep* step : steps.governed_steps()) {
+        run.settings[step->setting] =
+            is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);
+      }
+    }
   }
   add_roles_and_faults(history, run);
 
-  auto skewed = skewed_periods(run);
   const double until_s = seconds(history.complete_until - history.origin);
-  for (ServerLogs::Line& line : find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run))) {
-    const std::string node = line.source.substr(0, line.source.find('.'));
-    const auto covers_it = [&](const auto& period) { return period.first <= line.at_s && line.at_s <= period.second; };
-    if (std::ranges::none_of(skewed[node], covers_it)) run.lines.push_back({line.at_s, node, std::move(line.text)});
-  }
+  add_log_lines(find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run)), run);
   return run;
 }
 

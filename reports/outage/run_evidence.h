@@ -9,9 +9,13 @@
 
 #include "harness/history/history.h"
 #include "reports/outage/failover_steps.h"
+#include "reports/outage/step_setting.h"
+#include "reports/run/server_logs.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {
+
+inline constexpr double kNeverS = std::numeric_limits<double>::infinity();
 
 struct RunEvidence {
   struct Fault {
@@ -19,8 +23,16 @@ struct RunEvidence {
     std::string kind;
     std::vector<std::string> nodes;
     double start_s = 0;
-    double undo_s = std::numeric_limits<double>::infinity();
-    double end_s = std::numeric_limits<double>::infinity();
+    double undo_s = kNeverS;
+    double end_s = kNeverS;   // its nodes have recovered
+    bool lasts = false;       // until it is undone
+    bool takes_away = false;  // its nodes serve nobody while it lasts
+    language::FaultEffects effects = {};
+    std::string moves_role = {};
+
+    [[nodiscard]] bool targets(const std::string& node) const;
+    [[nodiscard]] bool targets_component(const std::string& component) const;
+    [[nodiscard]] bool overlaps(double from_s, double until_s) const { return start_s < until_s && undo_s > from_s; }
   };
   struct RoleChange {
     double at_s = 0;
@@ -31,23 +43,20 @@ struct RunEvidence {
     std::string node;
     std::string text;  // may hold secrets, so it is never shown
   };
-  struct Setting {
-    std::string name;
-    std::string value;
-  };
 
   language::Plan plan;
-  bool is_built_in = true;                                      // the plan has the servers' settings
-  std::map<std::string, double> budgets_s;                      // by name
   std::map<std::string, std::vector<FailoverSteps>> failovers;  // for each component of the stack
+  std::map<std::string, StepSetting> settings;                  // by GovernedStep::setting
   std::vector<Fault> faults;                                    // by start
   std::map<std::string, std::vector<RoleChange>> roles;         // each by time
   std::vector<LogLine> lines;                                   // those that may mark a step, by time
+  std::vector<LoggedWarning> warnings;                          // by time; their source is a node
 
-  // The load's own component, then those that it depends on, the nearest first.
+  // The load's own component, then those that its requests depend on, the nearest first.
   [[nodiscard]] std::vector<std::string> components_of(const language::LoadEntry& load) const;
-  [[nodiscard]] Setting setting_of(const FailoverStep& step) const;
 };
+
+[[nodiscard]] bool is_node_of(const std::string& node, const std::string& component);
 
 [[nodiscard]] Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const History& history);
 

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 namespace chamber {
 namespace {
-
-// Roles are polled, and a poll waits for each node that does not answer.
-constexpr double kRoleLagS = 3;
 
 std::span<const RunEvidence::RoleChange> changes_of_role(const RunEvidence& run, const std::string& role) {
   const auto found = run.roles.find(role);
@@ -17,62 +15,88 @@ std::span<const RunEvidence::RoleChange> changes_of_role(const RunEvidence& run,
 
 // A standby, or another server of the same kind, can log the same line.
 bool role_confirms(const RunEvidence& run, const std::string& role, const Milestone& ready) {
-  bool holds = false;
+  const std::vector<std::string> holders = role_holders_at(run, role, ready.at_s);
+  if (std::ranges::count(holders, ready.node) > 0) return true;
+  bool is_vacant = holders.empty();
   for (const RunEvidence::RoleChange& change : changes_of_role(run, role)) {
-    if (change.at_s > ready.at_s + kRoleLagS || (holds && change.at_s > ready.at_s)) break;
-    holds = std::ranges::count(change.holders, ready.node) > 0;
+    if (change.at_s <= ready.at_s) continue;
+    if (change.at_s > ready.at_s + kRoleLagS && !is_vacant) break;
+    if (std::ranges::count(change.holders, ready.node) > 0) return true;
+    is_vacant = change.holders.empty();
   }
-  return holds;
+  return false;
+}
+
+// Adds the changes of the role that no log shows, and returns its first holder.
+std::string add_polled_takeovers(const RunEvidence& run, const FailoverSteps& steps,
+                                 std::vector<Milestone>& takeovers) {
+  const std::span<const RunEvidence::RoleChange> changes = changes_of_role(run, steps.role);
+  std::string first;
+  std::string holder;
+  double vacant_s = kNeverS;
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    const RunEvidence::RoleChange& change = changes[i];
+    vacant_s = std::min(vacant_s, change.at_s);
+    if (change.holders.size() != 1) continue;
+    const double from_s = std::exchange(vacant_s, kNeverS) - kRoleLagS;
+    const double until_s = i + 1 < changes.size() ? changes[i + 1].at_s : kNeverS;
+    if (first.empty()) first = holder = change.holders[0];
+    if (change.holders[0] == holder) continue;
+    holder = change.holders[0];
+    const auto shows_it = [&](const Milestone& ready) {
+      return ready.is_logged && (ready.node == holder || !steps.logged_by_holder) && from_s <= ready.at_s &&
+             ready.at_s <= until_s;
+    };
+    if (std::ranges::none_of(takeovers, shows_it))
+      takeovers.push_back({change.at_s, holder, fmt::format("{} was seen as {}", holder, steps.role)});
+  }
+  return first;
 }
 
 }  // namespace
 
-std::vector<Milestone> logged_milestones(const RunEvidence& run, const std::vector<std::string>& texts,
-                                         const std::string& node, double from_s, double until_s) {
+Milestone fault_began(const RunEvidence::Fault& fault) {
+  return {fault.start_s, "", fmt::format("\"{}\" was injected", fault.name)};
+}
+
+Milestone fault_undone(const RunEvidence::Fault& fault) {
+  return {fault.undo_s, "", fault.undo_s == kNeverS ? "the run ended" : fmt::format("\"{}\" was undone", fault.name)};
+}
+
+std::vector<Milestone> logged_milestones(const RunEvidence& run, const LogTexts& texts, const std::string& node,
+                                         double from_s, double until_s) {
   std::vector<Milestone> found;
   auto line = std::ranges::lower_bound(run.lines, from_s, {}, &RunEvidence::LogLine::at_s);
   for (; line != run.lines.end() && line->at_s <= until_s; ++line) {
     if (!node.empty() && line->node != node) continue;
-    for (const std::string& text : texts) {
-      if (line->text.find(text) != std::string::npos)
-        found.push_back({line->at_s, line->node, fmt::format("until {} logged \"{}\"", line->node, text)});
-    }
+    const auto text =
+        std::ranges::find_if(texts, [&](const std::string& one) { return line->text.find(one) != std::string::npos; });
+    if (text != texts.end())
+      found.push_back({line->at_s, line->node, fmt::format("{} logged \"{}\"", line->node, *text), true});
   }
   return found;
 }
 
-std::string holder_before(const RunEvidence& run, const std::string& role, double at_s, const std::string& except) {
-  std::string holder;
-  for (const RunEvidence::RoleChange& change : changes_of_role(run, role)) {
-    if (change.at_s < at_s && change.holders.size() == 1 && change.holders[0] != except) holder = change.holders[0];
-  }
-  return holder;
+std::vector<std::string> role_holders_at(const RunEvidence& run, const std::string& role, double at_s) {
+  const std::span<const RunEvidence::RoleChange> changes = changes_of_role(run, role);
+  const auto later = std::ranges::upper_bound(changes, at_s, {}, &RunEvidence::RoleChange::at_s);
+  return later == changes.begin() ? std::vector<std::string>() : std::prev(later)->holders;
 }
 
-std::optional<Milestone> find_takeover(const RunEvidence& run, const FailoverSteps& steps, double from_s,
-                                       double until_s) {
-  std::optional<Milestone> last;
-  bool is_logged = false;
-  for (const Milestone& ready : logged_milestones(run, steps.ready.logs, "", from_s - kRoleLagS, until_s + kRoleLagS)) {
-    if (steps.logged_by_holder && !role_confirms(run, steps.role, ready)) continue;
-    is_logged = true;
-    // Requests can be served again while the promotion is still under way.
-    const bool is_under_way = !logged_milestones(run, steps.detected.logs, ready.node, from_s, until_s).empty();
-    if (ready.at_s > from_s && (ready.at_s <= until_s + kOrderSlackS || is_under_way)) last = ready;
+std::vector<RoleTerm> terms_of_role(const RunEvidence& run, const FailoverSteps& steps) {
+  std::vector<Milestone> takeovers = logged_milestones(run, steps.ready, "", 0, kNeverS);
+  std::erase_if(takeovers, [&](const Milestone& ready) {
+    return steps.logged_by_holder && !role_confirms(run, steps.role, ready);
+  });
+  const std::string first = add_polled_takeovers(run, steps, takeovers);
+  if (changes_of_role(run, steps.role).empty()) return {};
+  std::ranges::stable_sort(takeovers, {}, &Milestone::at_s);
+  std::vector<RoleTerm> terms{{steps.logged_by_holder ? first : "", 0}};
+  for (const Milestone& takeover : takeovers) {
+    terms.back().takeover = takeover;
+    terms.push_back({steps.logged_by_holder ? takeover.node : "", takeover.at_s});
   }
-  if (is_logged) return last;
-
-  double seen_by_s = until_s + std::min(kRoleLagS, until_s - from_s);
-  const auto next_fault = std::ranges::lower_bound(run.faults, until_s, {}, &RunEvidence::Fault::start_s);
-  if (next_fault != run.faults.end()) seen_by_s = std::min(seen_by_s, next_fault->start_s);
-  std::string holder = holder_before(run, steps.role, from_s);
-  for (const RunEvidence::RoleChange& change : changes_of_role(run, steps.role)) {
-    if (holder.empty() || change.at_s > (last ? until_s : seen_by_s)) break;
-    if (change.at_s < from_s || change.holders.size() != 1 || change.holders[0] == holder) continue;
-    holder = change.holders[0];
-    last = Milestone{change.at_s, holder, fmt::format("until {} was seen as {}", holder, steps.role)};
-  }
-  return last;
+  return terms;
 }
 
 }  // namespace chamber

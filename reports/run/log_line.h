@@ -18,4 +18,10 @@ struct LogStamp {
 // logs it is the field "@timestamp".
 [[nodiscard]] std::optional<LogStamp> log_stamp(std::string_view line);
 
+// Whether its level is that of a warning or an error, or HAProxy lost a server.
+[[nodiscard]] bool reads_as_warning(std::string_view line);
+
+// The message of a warning on one line, without its timestamp and level. It is not redacted.
+[[nodiscard]] std::string warning_message(std::string_view line);
+
 }  // namespace chamber

@@ -16,6 +16,7 @@ void check_line(const std::string& line) {
   if (const auto stamp = log_stamp(line)) require(std::isfinite(stamp->unix_s));
   // Whatever follows a token, the token does not survive.
   require(!redact_credentials("hvs.CAESIJ" + line).starts_with("hvs."));
+  require(warning_message(line).find('\n') == std::string::npos);
   static_cast<void>(redact_credentials(line));
 }
 

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <fstream>
 #include <functional>
@@ -30,13 +29,6 @@ struct LogFile {
   std::size_t in_period = 0;
   bool lacks_stamps = false;
 };
-
-bool reads_as_warning(std::string_view line) {
-  constexpr std::array<std::string_view, 9> kLevels = {"WARN",      "ERROR",      "FATAL",      "PANIC",    "CRITICAL",
-                                                       ":\"warn\"", ":\"error\"", ":\"fatal\"", "level=err"};
-  return std::ranges::any_of(kLevels,
-                             [&](std::string_view level) { return line.find(level) != std::string_view::npos; });
-}
 
 // The line without its numbers and hexadecimal ids. The number in a node's name ("vault-1") stays.
 std::string log_pattern(std::string_view line) {
@@ -133,6 +125,41 @@ void share_lines(const std::vector<LogFile>& files, ServerLogs& logs) {
   std::ranges::stable_sort(logs.lines, {}, &ServerLogs::Line::at_s);
 }
 
+bool is_free_of_secrets(const RunRecord& record, const std::filesystem::path& log) {
+  const std::string name = "logs/" + log.filename().string();
+  return record.secrets && std::ranges::none_of(record.secrets->found,
+                                                [&](const std::string& finding) { return finding.ends_with(name); });
+}
+
+constexpr std::size_t kMostWarningBytes = 160;
+
+// The warnings of one file. A server can log one for each request, so close repetitions are only counted.
+class WarningCollector {
+ public:
+  explicit WarningCollector(std::vector<LoggedWarning>& into) : into_(into), first_(into.size()) {}
+
+  void add(double at_s, const std::string& source, std::string_view line) {
+    constexpr double kRepetitionS = 0.5;
+    constexpr std::size_t kMostWarnings = 50'000;  // bounds the memory
+    if (into_.size() - first_ == kMostWarnings) return;
+    const std::string message = warning_message(utf8::prefix(line, 20 * kMostLogLineBytes));
+    if (message.empty()) return;
+    const std::size_t pattern = std::hash<std::string>()(log_pattern(utf8::prefix(message, kMostWarningBytes)));
+    const auto [last, is_new] = last_.try_emplace(pattern, into_.size());
+    if (!is_new && std::abs(at_s - into_[last->second].at_s) < kRepetitionS) {
+      ++into_[last->second].count;
+      return;
+    }
+    last->second = into_.size();
+    into_.push_back({at_s, source, std::string(utf8::prefix(message, 10 * kMostWarningBytes)), pattern});
+  }
+
+ private:
+  std::vector<LoggedWarning>& into_;
+  std::size_t first_;
+  std::map<std::size_t, std::size_t> last_;  // by pattern, its index
+};
+
 ServerLogs no_logs(std::string why) {
   ServerLogs logs;
   logs.notes.push_back(std::move(why));
@@ -156,8 +183,7 @@ ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord
   std::vector<std::string> without_stamps;
   for (const std::filesystem::path& path : paths) {
     const std::string name = "logs/" + path.filename().string();
-    const auto is_in_file = [&](const std::string& finding) { return finding.ends_with(name); };
-    if (std::ranges::any_of(record.secrets->found, is_in_file)) {
+    if (!is_free_of_secrets(record, path)) {
       logs.notes.push_back(name + " contains a secret, so it is not quoted.");
       continue;
     }
@@ -174,24 +200,32 @@ ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord
   return logs;
 }
 
-std::vector<ServerLogs::Line> find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
-                                             const std::string& origin_wall, double until_s,
-                                             const std::vector<std::string>& wanted) {
+std::string quoted_warning(const LoggedWarning& warning) {
+  return utf8::shortened(redact_credentials(warning.message), kMostWarningBytes);
+}
+
+FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
+                             const std::string& origin_wall, double until_s, const std::vector<std::string>& wanted) {
   const std::optional<LogStamp> origin = log_stamp(origin_wall);
-  if (!origin || wanted.empty()) return {};
+  if (!origin) return {};
   const LogPeriod period = log_period(record, *origin, 0, until_s);
-  std::vector<ServerLogs::Line> found;
+  FoundLogLines found;
   for (const std::filesystem::path& path : log_paths(folder / "logs")) {
+    const std::string source = path.stem().string();
+    const bool may_quote = is_free_of_secrets(record, path);
+    WarningCollector warnings(found.warnings);
     std::ifstream file(path, std::ios::binary);
     std::optional<double> zone;
     for (std::string line; std::getline(file, line);) {
       const std::optional<double> at = unix_time_of(line, period, zone);
       if (!at || *at < period.from || *at > period.until) continue;
       if (std::ranges::any_of(wanted, [&](const std::string& text) { return line.find(text) != std::string::npos; }))
-        found.push_back({*at - period.origin, path.stem().string(), line});
+        found.wanted.push_back({*at - period.origin, source, line});
+      if (may_quote && reads_as_warning(line)) warnings.add(*at - period.origin, source, line);
     }
   }
-  std::ranges::stable_sort(found, {}, &ServerLogs::Line::at_s);
+  std::ranges::stable_sort(found.wanted, {}, &ServerLogs::Line::at_s);
+  std::ranges::stable_sort(found.warnings, {}, &LoggedWarning::at_s);
   return found;
 }
 

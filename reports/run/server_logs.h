@@ -34,9 +34,26 @@ struct ServerLogs {
 [[nodiscard]] ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord& record,
                                           const std::string& origin_wall, double from_s, double until_s);
 
-// The lines up to `until_s` that contain one of the texts, by time. They are not redacted, and must not be shown.
-[[nodiscard]] std::vector<ServerLogs::Line> find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
-                                                           const std::string& origin_wall, double until_s,
-                                                           const std::vector<std::string>& wanted);
+struct LoggedWarning {
+  double at_s = 0;
+  std::string source;
+  std::string message;      // may hold credentials; show quoted_warning()
+  std::size_t pattern = 0;  // the same for messages that differ only in numbers
+  std::size_t count = 1;    // with its close repetitions
+};
+
+// Its message, redacted and shortened. That is too slow to do for each line of a long run.
+[[nodiscard]] std::string quoted_warning(const LoggedWarning& warning);
+
+// Both by time.
+struct FoundLogLines {
+  std::vector<ServerLogs::Line> wanted;  // not redacted, so they must not be shown
+  std::vector<LoggedWarning> warnings;   // only from files that may be quoted
+};
+
+// The warnings up to `until_s`, and the lines that contain one of the texts.
+[[nodiscard]] FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
+                                           const std::string& origin_wall, double until_s,
+                                           const std::vector<std::string>& wanted);
 
 }  // namespace chamber

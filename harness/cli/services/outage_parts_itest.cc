@@ -30,10 +30,10 @@ class OutagePartsAtNight : public ProjectTest {
   void expect_longer(Lengths before, Lengths after, const std::string& part, const std::string& setting) {
     SCOPED_TRACE(testing::PrintToString(before) + " became " + testing::PrintToString(after));
     EXPECT_GT(after[part], before[part] + 5);
-    for (const char* other : {"detection", "election", "routing", "client"}) {
+    for (const char* other : {"detection", "election", "setup", "routing", "client", "unattributed"}) {
       EXPECT_TRUE(other == part || after[other] < before[other] + 3) << other;
     }
-    EXPECT_THAT(chamber({"check", last_run()}).out, testing::HasSubstr(setting));
+    EXPECT_THAT(chamber({"check", last_run()}).out, testing::ContainsRegex(setting));
   }
 };
 
@@ -49,7 +49,7 @@ checks: [{roles_changed: postgres.primary}]
   EXPECT_LT(usual["routing"], kUsualRoutingS);
   const Lengths longer =
       parts_of("killed", {"--set", "stack.postgres.ttl=28s", "--set", "faults[0].for=33s", "--set", "duration=36s"});
-  expect_longer(usual, longer, "detection", "stack.postgres.ttl (28s)");
+  expect_longer(usual, longer, "detection", "stack.postgres.ttl[[:space:]]+[(]28s[)]");
 }
 
 // One switchover could end just before a health check, so there are three.
