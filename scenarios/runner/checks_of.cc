@@ -145,7 +145,7 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
                           }});
   }
   for (const language::LoadEntry& entry : plan.load) {
-    checks.push_back(unless_stopped(service_restored_check(*entry.name())));
+    checks.push_back(unless_stopped(service_restored_check(*entry.name(), language::locks_expire_in(plan, entry))));
   }
   for (Check& check : checks) {
     for (const language::SkippedInvariant& skipped : plan.skip_invariants) {
