@@ -82,9 +82,9 @@ TEST_F(FirstRun, AnAutoscalersMinimumIsTested) {
 TEST_F(FirstRun, AChartIsOfferedInTheNamespaceThatItsUnsealerCalls) {
   EXPECT_THAT(init("offered-line-lacks-the-namespace"),
               HasSubstr("namespace: keys, values: [../vault/values.yaml]}  # may be incomplete"));
-  put_platform("source: [{manifests: ../helpers}, {helm: makers/vault}]");
+  put_platform("source: [{manifests: ../scripts}, {helm: makers/vault}]");
   EXPECT_THAT(diagnosis(), AllOf(HasSubstr("keys/opener reaches no Vault"), Not(offers("vault-unseals-unattended"))));
-  put_platform("source: [{manifests: ../helpers}, {helm: makers/vault, namespace: keys}]");
+  put_platform("source: [{manifests: ../scripts}, {helm: makers/vault, namespace: keys}]");
   EXPECT_THAT(diagnosis(), AllOf(HasSubstr("gets the real key shares"), offers("vault-unseals-unattended")));
 }
 
