@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/check/service/baseline.h"
+#include "harness/check/baseline/baseline.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/outage.h"
 #include "harness/document/quantity.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/check/service/baseline.h"
+#include "harness/check/baseline/baseline.h"
 #include "harness/check/verdict.h"
 
 namespace chamber {

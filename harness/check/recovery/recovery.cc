@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/evidence.h"
 #include "harness/check/exemptions.h"
-#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/downtime.h"
 #include "harness/check/service/kinds.h"
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <tuple>
 
-#include "harness/check/service/beyond_chance.h"
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/violations.h"
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <span>
 
+#include "harness/check/baseline/baseline.h"
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
-#include "harness/check/service/baseline.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/time/window_index.h"
 #include "harness/check/violations.h"

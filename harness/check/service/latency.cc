@@ -6,7 +6,7 @@
 #include <cmath>
 #include <map>
 
-#include "harness/check/service/beyond_chance.h"
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/violations.h"
 

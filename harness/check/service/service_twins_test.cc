@@ -5,8 +5,8 @@
 #include <array>
 #include <vector>
 
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/service/availability.h"
-#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/capacity.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"

@@ -1,12 +1,12 @@
-#include "harness/check/service/baseline.h"
+#include "harness/check/baseline/baseline.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
 
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/exemptions.h"
-#include "harness/check/service/beyond_chance.h"
 #include "harness/check/service/latency.h"
 
 namespace chamber {
