@@ -16,7 +16,7 @@
 namespace chamber {
 namespace {
 
-// Whether the node, role or component is the workload's, or one that it needs. A team's service may need any.
+// Whether the node, role or setting is the workload's, or one that it needs. A team's service may need any.
 bool can_affect(std::string_view name, const std::string& workload) {
   const auto* const component = language::standard_vocabulary().component(workload.substr(0, workload.find('.')));
   if (component == nullptr || component->declaration) return true;
@@ -113,7 +113,7 @@ LossAdvice loss_advice(const Report& report, const Symptom& loss) {
   const LossTriggers triggers = triggers_of(report, loss);
   if (!report.record.platform || report.record.platform->file.empty()) {
     LossAdvice advice = durability_advice(report.plan, triggers);
-    if (!advice.cause.empty() && can_affect("postgres", subject_of_check(*loss.check))) return advice;
+    if (!advice.cause.empty() && can_affect(advice.overrides.front(), subject_of_check(*loss.check))) return advice;
   }
   if (triggers.power_loss) {
     return {"A write is acknowledged before it is synced to disk, and the power loss discarded it.",
