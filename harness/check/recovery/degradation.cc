@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "harness/check/baseline/beyond_chance.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/violations.h"
@@ -18,6 +19,7 @@ using RequestList = std::vector<const Operation*>;
 
 // The shortest stretch at the end of the load that shows a lasting state.
 constexpr Duration kLastingFor = std::chrono::seconds(5);
+constexpr std::size_t kLeastBurst = 3;  // failures in a row
 
 struct BeforeAndAfter {
   std::string name;  // "requests", "write requests"
@@ -146,11 +148,69 @@ bool errors_go_on(const History& history, RequestSpan requests) {
   return true;
 }
 
+// Whether the baseline shows that errors are new, or is only too short to rule out that they were always there.
+enum class ErrorProof : std::uint8_t { kNew, kMany };
+
+bool are_too_many(FailureCount later, FailureCount usual, ErrorProof proof) {
+  constexpr double kUnremarkable = 0.025;
+  if (proof == ErrorProof::kNew) return clearly_exceeds(later, usual);
+  return beyond_chance(later.failed, later.all, std::min(1.0, 1.5 * usual.share() + kUnremarkable));
+}
+
+RequestSpan from_first_answer(const History& history, RequestSpan requests) {
+  return {std::ranges::find_if(requests, [&](const Operation* one) { return served(history, *one); }), requests.end()};
+}
+
+// An outage at the start of the load is no error rate.
+FailureCount usual_failures(const History& history, RequestSpan baseline) {
+  const RequestSpan warm = from_first_answer(history, baseline);
+  const bool began_down = !warm.empty() && baseline.size() - warm.size() >= kLeastBurst;
+  return count_failures(history, without_repeated_failures(history, began_down ? warm : baseline));
+}
+
+// The figures leave out the rest of the fault's own outage.
+std::optional<Degradation> errors_since(const History& history, const BeforeAndAfter& stream, const Operation* first,
+                                        bool to_the_end) {
+  const RequestSpan since = from_first_answer(history, {std::ranges::find(stream.later, first), stream.later.end()});
+  RequestList failures = requests_where(since, [&](const Operation& one) { return !served(history, one); });
+  if (failures.empty()) return std::nullopt;
+  const FailureCount before = count_failures(history, stream.baseline);
+  std::string detail = fmt::format("{} of {}{} {} failed ({:.0f} %), compared with {} of {} before the first fault",
+                                   failures.size(), to_the_end ? "the last " : "", since.size(), stream.name,
+                                   100 * count_failures(history, since).share(), before.failed, before.all);
+  return Degradation{std::move(detail), std::move(failures)};
+}
+
+// Short outages that keep coming until the end. They are new if the baseline is longer than every pause between them.
+std::optional<Degradation> recurring_bursts(const History& history, const BeforeAndAfter& stream, ErrorProof proof) {
+  constexpr std::size_t kLeastBursts = 4;
+  const RequestSpan later = from_first_answer(history, stream.later);
+  if (time_spanned(later) < 2 * kLastingFor) return std::nullopt;
+  std::size_t bursts = 0;
+  std::size_t in_a_row = 0;
+  Instant last_failure = later.front()->intended;
+  Duration longest_pause{};
+  for (const Operation* one : later) {
+    in_a_row = served(history, *one) ? 0 : in_a_row + 1;
+    if (in_a_row == 0) continue;
+    if (bursts > 0) longest_pause = std::max(longest_pause, one->intended - last_failure);
+    last_failure = one->intended;
+    bursts += in_a_row == kLeastBurst ? 1 : 0;
+  }
+  if (bursts < kLeastBursts || later.back()->intended - last_failure > longest_pause) return std::nullopt;
+  if (proof == ErrorProof::kNew && time_spanned(stream.baseline) < longest_pause) return std::nullopt;
+  const FailureCount usual = count_failures(history, stream.baseline);
+  if (!are_too_many(count_failures(history, later), usual, proof) || !errors_are_spread(history, later, usual.share()))
+    return std::nullopt;
+  return errors_since(history, stream, later.front(), /*to_the_end=*/true);
+}
+
 // Errors that last to the end may have begun late, so the last half, quarter and so on are tried too. The
 // requests of `all_kinds` show sooner than those of one kind that the errors have ended.
 std::optional<Degradation> excess_error_rate(const History& history, const BeforeAndAfter& stream,
-                                             RequestSpan all_kinds, Persistence persistence) {
-  const FailureCount usual = count_failures(history, without_repeated_failures(history, stream.baseline));
+                                             RequestSpan all_kinds, Persistence persistence,
+                                             ErrorProof proof = ErrorProof::kNew) {
+  const FailureCount usual = usual_failures(history, stream.baseline);
   const RequestList scattered = without_repeated_failures(history, stream.later);
   const bool to_the_end = persistence == Persistence::kToTheEnd;
   const auto lasts = [&](RequestSpan requests) {
@@ -159,21 +219,37 @@ std::optional<Degradation> excess_error_rate(const History& history, const Befor
            errors_go_on(history, without_repeated_failures(history, {first, all_kinds.end()}));
   };
   RequestSpan part = scattered;
-  while (!clearly_exceeds(count_failures(history, part), usual) || (to_the_end && !lasts(part))) {
+  while (!are_too_many(count_failures(history, part), usual, proof) || (to_the_end && !lasts(part))) {
     part = part.last(part.size() / 2);
-    if (!to_the_end || time_spanned(part) < kLastingFor) return std::nullopt;
+    if (!to_the_end) return std::nullopt;
+    if (time_spanned(part) < kLastingFor) return recurring_bursts(history, stream, proof);
   }
-  // The figures leave out the rest of the fault's own outage.
-  const auto is_served = [&](const Operation* one) { return served(history, *one); };
-  const RequestSpan since(std::find_if(std::ranges::find(stream.later, part.front()), stream.later.end(), is_served),
-                          stream.later.end());
-  RequestList failures = requests_where(since, [&](const Operation& one) { return !served(history, one); });
-  if (failures.empty()) return std::nullopt;
-  const FailureCount before = count_failures(history, stream.baseline);
-  std::string detail = fmt::format("{} of {}{} {} failed ({:.0f} %), compared with {} of {} before the first fault",
-                                   failures.size(), to_the_end ? "the last " : "", since.size(), stream.name,
-                                   100 * count_failures(history, since).share(), before.failed, before.all);
-  return Degradation{std::move(detail), std::move(failures)};
+  return errors_since(history, stream, part.front(), to_the_end);
+}
+
+// Some answers, too few to move the median, keep taking far longer than any in the baseline.
+std::optional<Degradation> lasting_slow_tail(const BeforeAndAfter& stream) {
+  constexpr Duration kFarLonger = std::chrono::milliseconds(250);
+  constexpr double kStopped = 1e-2;
+  constexpr std::size_t kParts = 5;
+  if (stream.baseline.size() < kLeastBaseline || time_spanned(stream.later) < 2 * kLastingFor) return std::nullopt;
+  Duration slowest{};
+  for (const Operation* one : stream.baseline) slowest = std::max(slowest, one->end - one->start);
+  const Duration far_above = 3 * slowest + kFarLonger;
+  const auto is_slow = [&](const Operation& one) { return one.end - one.start > far_above; };
+  RequestList slow = requests_where(stream.later, is_slow);
+  const FailureCount count{stream.later.size(), slow.size()};
+  if (!clearly_exceeds(count, {stream.baseline.size(), 0})) return std::nullopt;
+  const std::size_t each = stream.later.size() / kParts;
+  for (std::size_t i = 0; i < kParts; ++i) {
+    if (requests_where(RequestSpan(stream.later).subspan(i * each, each), is_slow).empty()) return std::nullopt;
+  }
+  const RequestSpan since(std::ranges::find(stream.later, slow.back()) + 1, stream.later.end());
+  if (chance_of({since.size(), 0}, count.share()) < kStopped) return std::nullopt;
+  return Degradation{
+      fmt::format("{} of the last {} successful {} took over {}, compared with at most {} before the first fault",
+                  count.failed, count.all, stream.name, human(far_above), human(slowest)),
+      std::move(slow)};
 }
 
 }  // namespace
@@ -197,12 +273,21 @@ std::optional<Degradation> find_excess_errors(const History& history, RequestSpa
   return std::nullopt;
 }
 
+std::optional<Degradation> find_many_errors(const History& history, RequestSpan baseline, RequestSpan later) {
+  if (time_spanned(later) < kLastingFor || count_failures(history, later).failed == 0) return std::nullopt;
+  for (const BeforeAndAfter& stream : streams_to_compare(history, baseline, later)) {
+    if (auto found = excess_error_rate(history, stream, later, Persistence::kToTheEnd, ErrorProof::kMany)) return found;
+  }
+  return std::nullopt;
+}
+
 std::optional<Degradation> find_lasting_slowness(const History& history, RequestSpan baseline, RequestSpan later) {
   constexpr std::size_t kLeastAnswers = 10;
   constexpr Duration kNoticeable = std::chrono::milliseconds(50);
   const auto is_ok = [](const Operation& one) { return one.outcome == Outcome::kOk; };
-  for (const BeforeAndAfter& stream :
-       streams_to_compare(history, requests_where(baseline, is_ok), requests_where(later, is_ok))) {
+  const std::vector<BeforeAndAfter> streams =
+      streams_to_compare(history, requests_where(baseline, is_ok), requests_where(later, is_ok));
+  for (const BeforeAndAfter& stream : streams) {
     if (std::min(stream.baseline.size(), stream.later.size()) < kLeastAnswers) continue;
     if (time_spanned(stream.later) < kLastingFor) continue;
     const UsualLatency usual = usual_latency(stream.baseline);
@@ -216,6 +301,9 @@ std::optional<Degradation> find_lasting_slowness(const History& history, Request
         fmt::format("the median latency of {} was {} at the end, compared with {} before the first fault", stream.name,
                     human(median), human(usual.median)),
         requests_where(stream.later, [&](const Operation& one) { return one.end - one.start > far_above; })};
+  }
+  for (const BeforeAndAfter& stream : streams) {
+    if (auto found = lasting_slow_tail(stream)) return found;
   }
   return std::nullopt;
 }

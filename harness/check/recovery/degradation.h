@@ -22,6 +22,10 @@ enum class Persistence : std::uint8_t { kForAWhile, kToTheEnd };
 [[nodiscard]] std::optional<Degradation> find_excess_errors(const History& history, RequestSpan baseline,
                                                             RequestSpan later, Persistence persistence);
 
+// Many errors up to the end, although the baseline may be too short to show that they are new.
+[[nodiscard]] std::optional<Degradation> find_many_errors(const History& history, RequestSpan baseline,
+                                                          RequestSpan later);
+
 // Latency that is far above the baseline's up to the end, of all requests or of one kind.
 [[nodiscard]] std::optional<Degradation> find_lasting_slowness(const History& history, RequestSpan baseline,
                                                                RequestSpan later);

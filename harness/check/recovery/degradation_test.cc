@@ -75,8 +75,31 @@ TEST(AsGoodAsBefore, OverloadBeforeTheFaultExcusesOnlyTimeouts) {
 }
 
 TEST(AsGoodAsBefore, WithAShortBaselineOnlyTheFixedSharesApply) {
-  expect_clean(restored(Load(4).refuse(10, 40, one_in(5))));
+  only_violation(restored(Load(4).refuse(10, 40, one_in(5))), Judgement::kPass, ViolationClass::kErrors);
   EXPECT_EQ(restored(Load(4).refuse(10, 40)).judgement, Judgement::kFail);
+}
+
+TEST(AsGoodAsBefore, BurstsOfErrorsThatKeepComingFail) {
+  const auto bursts = [](int from, int to, int every) {
+    Load load(20);
+    for (int second = from; second < to; second += every) load.refuse(second, second + 1);
+    return restored(load);
+  };
+  only_violation(bursts(12, 40, 5), Judgement::kFail, ViolationClass::kErrors);
+  expect_clean(bursts(2, 40, 5));
+  expect_clean(bursts(12, 33, 5));
+  // The baseline fits between two of these.
+  only_violation(bursts(16, 40, 7), Judgement::kPass, ViolationClass::kErrors);
+}
+
+TEST(AsGoodAsBefore, AnOutageAtTheStartExcusesNoLaterErrors) {
+  EXPECT_EQ(restored(Load(20).refuse(0, 1).refuse(10, 40, one_in(13))).judgement, Judgement::kFail);
+}
+
+TEST(AsGoodAsBefore, ASlowTailThatStaysIsStated) {
+  only_violation(restored(Load(20).slow(10, 40, 3, one_in(11))), Judgement::kPass, ViolationClass::kSlow);
+  expect_clean(restored(Load(20).slow(0, 40, 3, one_in(11))));
+  expect_clean(restored(Load(20).slow(10, 30, 3, one_in(11))));
 }
 
 TEST(AsGoodAsBefore, OneDeadKeyFailsAndIsNamed) {

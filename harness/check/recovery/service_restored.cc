@@ -43,7 +43,8 @@ class Restoration {
     if (result_.judgement != Judgement::kFail && result_.violations.empty()) compare_errors(locks_expire_in);
     if (result_.judgement == Judgement::kPass) {
       result_.summary = "every kind of operation was served at the end";
-      compare_latency();
+      state(ViolationClass::kErrors, find_many_errors(history_, baseline(), load_after_faults(locks_expire_in)));
+      state(ViolationClass::kSlow, find_lasting_slowness(history_, baseline(), load_after_faults({})));
     }
     return std::move(result_);
   }
@@ -85,10 +86,10 @@ class Restoration {
     }
   }
 
-  void compare_latency() {
-    const auto found = find_lasting_slowness(history_, baseline(), load_after_faults({}));
+  // The check still passes.
+  void state(ViolationClass type, const std::optional<Degradation>& found) {
     if (!found) return;
-    add_degradation(result_, ViolationClass::kSlow, history_, *found).ongoing = true;
+    add_degradation(result_, type, history_, *found).ongoing = true;
     result_.summary += ", but " + found->detail;
   }
 
