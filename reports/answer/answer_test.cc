@@ -87,7 +87,7 @@ TEST(Answer, APassSaysWhatWasDoneAndWhatClientsSaw) {
   EXPECT_THAT(answer_of(report).headline, AllOf(HasSubstr("outage was 2.0"), HasSubstr("within the limit of 15 s")));
   EXPECT_THAT(answer_line(report, "Test"),
               AllOf(HasSubstr("8,800 requests"), HasSubstr("killed vault-0 (the leader) at 10.4 s"),
-                    HasSubstr("moved to vault-2 at 12.4 s")));
+                    HasSubstr("moved to vault-2 by 12.4 s")));
   EXPECT_EQ(answer_line(report, "Data"), "No data was lost and no read was stale in vault.register.");
   EXPECT_THAT(answer_line(report, "Downtime"), HasSubstr("identity.token had no outage"));
   EXPECT_THAT(answer_line(report, "Errors"), HasSubstr("commonest error was \"500 local node not active"));
@@ -371,7 +371,46 @@ TEST(Answer, CountsProbesAndQuotesALongError) {
   const Report report = judged_report(history, {});
   EXPECT_THAT(answer_line(report, "Test"), HasSubstr("120 requests and 40 probes"));
   EXPECT_THAT(answer_line(report, "Errors"),
-              AllOf(HasSubstr("32 requests and 40 probes"), HasSubstr("certificate expired"), HasSubstr("the reason")));
+              AllOf(HasSubstr("32 requests and 40 probes"), HasSubstr("certificate expired"),
+                    HasSubstr("(40), the first time: "), HasSubstr("the reason")));
+}
+
+// Its outage of 8 s has 6 s of detection, which the advice halves.
+Report report_with_timer(int limit_s) {
+  const History history = test_slow_history();
+  Report report = judged_report(history, {outage_checked(history, limit_s)});
+  OutageSpan& outage = report.timeline.workloads.at(0).outages.at(0);
+  outage.parts = {{OutagePhase::kDetection,
+                   outage.start_s,
+                   outage.start_s + 6,
+                   "ran out",
+                   "ttl",
+                   "1m",
+                   {},
+                   "Try 30s.",
+                   {"ttl=30s"}}};
+  return report;
+}
+
+void add_later_outage(Report& report, double length_s) {
+  OutageSpan& later = report.timeline.workloads.at(0).outages.emplace_back();
+  later.start_s = 20;
+  later.end_s = 20 + length_s;
+}
+
+TEST(Answer, SaysWhenItsAdviceIsNotEnough) {
+  EXPECT_THAT(answer_line(report_with_timer(4), "Next step"), HasSubstr("an estimated 5.0 s"));
+  Report report = report_with_timer(6);
+  EXPECT_EQ(answer_line(report, "Next step"), "Try 30s.");
+  add_later_outage(report, 7);
+  EXPECT_THAT(answer_line(report, "Next step"), HasSubstr("an estimated 7.0 s"));
+}
+
+TEST(Answer, AVerdictWithoutViolationsFindsItsOutageByLength) {
+  Report report = report_with_timer(6);
+  add_later_outage(report, 9);
+  report.verdict.results.at(0).violations.clear();
+  EXPECT_EQ(answer_of(report).command, "chamber run shop --set ttl=30s");
 }
 
 }  // namespace

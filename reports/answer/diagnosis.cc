@@ -60,13 +60,37 @@ std::string command_setting(const Report& report, const std::vector<std::string>
 const OutageSpan* deciding_outage(const Report& report, const Symptom& symptom) {
   const WorkloadTimeline* const workload = leading_workload(report);
   const Violation* const down = symptom.violation;
-  if (workload == nullptr || workload->outages.empty() || down == nullptr || !down->from || !down->until)
-    return nullptr;
+  if (workload == nullptr || workload->outages.empty()) return nullptr;
+  // A verdict from before version 0.7.0 has no violations.
+  if (const auto& budget = symptom.check->budget; down == nullptr && budget) {
+    const auto distance_s = [observed_s = budget->observed](const OutageSpan& one) {
+      return std::abs(one.length_s() - observed_s);
+    };
+    return &*std::ranges::min_element(workload->outages, {}, distance_s);
+  }
+  if (down == nullptr || !down->from || !down->until) return nullptr;
   const auto overlap_s = [from_s = seconds(*down->from), until_s = seconds(*down->until)](const OutageSpan& one) {
     return std::min(one.end_s, until_s) - std::max(one.start_s, from_s);
   };
   const OutageSpan& outage = *std::ranges::max_element(workload->outages, {}, overlap_s);
   return overlap_s(outage) > 0 ? &outage : nullptr;
+}
+
+// Empty if the advised change may be enough. Other parts, or other outages, can exceed the limit by themselves.
+std::string shortfall_sentence(const WorkloadTimeline& workload, const CheckResult& check, const OutageSpan& deciding,
+                               const OutageAdvice& advice) {
+  if (advice.overrides.empty() || !check.budget) return "";
+  const Budget& budget = *check.budget;
+  double left_s = length_after_s(advice, deciding);
+  for (const OutageSpan& other : workload.outages) {
+    // A check of only reads or writes may not count the others.
+    if (&other == &deciding || check.check != "outage " + workload.name) continue;
+    const double other_s = length_after_s(advice, other);
+    left_s = budget.name.ends_with(" in total") ? left_s + other_s : std::max(left_s, other_s);
+  }
+  if (left_s <= budget.limit) return "";
+  return fmt::format("This change alone is unlikely to meet the limit: an estimated {:.1f} s of downtime would remain.",
+                     left_s);
 }
 
 RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
@@ -79,6 +103,7 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   if (outage == nullptr) return {symptom.text, symptom.cause, symptom.next};
   const OutageAdvice advice = outage_advice(report, *outage);
   RunDiagnosis diagnosis{symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
+  add_sentence(diagnosis.next, shortfall_sentence(*leading_workload(report), *symptom.check, *outage, advice));
   if (diagnosis.next.empty()) {
     diagnosis.next = fmt::format(
         "chamber found no setting that explains this outage. Read the errors and the server logs from {:.1f} s on.",

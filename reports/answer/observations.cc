@@ -63,7 +63,7 @@ std::string failover_sentences(const Timeline& timeline) {
   for (const auto& [role, spans] : holders) {
     if (spans.size() > 2) add_sentence(text, fmt::format("{} changed {} times.", role, spans.size() - 1));
     if (spans.size() == 2) {
-      add_sentence(text, fmt::format("{} moved to {} at {:.1f} s.", role, spans[1]->holder, spans[1]->start_s));
+      add_sentence(text, fmt::format("{} moved to {} by {:.1f} s.", role, spans[1]->holder, spans[1]->start_s));
     }
   }
   return text;
@@ -172,7 +172,8 @@ std::string error_sentences(const Report& report) {
                                  utf8::shortened(commonest.error, 100), count_text(commonest.count));
   if (commonest.exchange.size() < 2) return text + ".";
   const std::string& answer = commonest.exchange[1];
-  return text + ": " + as_sentence(answer.substr(0, answer.find_last_not_of(' ') + 1));
+  // Later errors of the class can have other messages.
+  return text + ", the first time: " + as_sentence(answer.substr(0, answer.find_last_not_of(' ') + 1));
 }
 
 std::string intact_data_sentences(const Verdict& verdict) {
