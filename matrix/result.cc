@@ -212,8 +212,10 @@ Status status_in_measurement(const CaseResult& test) {
   const Facts& facts = attempt->facts;
   if (std::ranges::any_of(facts.downtimes, [](const Downtime& one) { return one.lost_writes.value_or(0) > 0; }))
     return Status::kFailed;
-  if (!facts.missed_only_limits || !facts.violations.empty()) return test.status;
-  const bool is_whole = facts.faults_proved == facts.faults && std::ranges::all_of(facts.downtimes, &Downtime::ended);
+  const bool missed_limit = test.status == Status::kFailed && facts.missed_only_limits && facts.violations.empty();
+  if (!missed_limit && !is_expected(test.status)) return test.status;
+  const bool is_whole =
+      (!missed_limit || facts.faults_proved == facts.faults) && std::ranges::all_of(facts.downtimes, &Downtime::ended);
   return is_whole ? Status::kPassed : Status::kInconclusive;
 }
 

@@ -4,12 +4,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "harness/base/random.h"
 #include "matrix/measure/run_downtime.h"
 #include "matrix/measure/variant.h"
 #include "matrix/plan/scenario_digest.h"
+#include "matrix/run/outcome.h"
 #include "matrix/run/scheduler.h"
 #include "scenarios/language/times/shift.h"
 #include "scenarios/words/invariants.h"
@@ -111,6 +113,27 @@ TEST(RunDowntime, IsTheLongestOutageAndTheLargestLossOfEachWorkload) {
   EXPECT_THAT(facts.downtimes.at(0), testing::FieldsAre("w", 9, false, 8.0, false, testing::SizeIs(1), 7U));
   EXPECT_FALSE(facts.downtimes.at(1).lost_writes);
   EXPECT_TRUE(facts.missed_only_limits);
+}
+
+TEST_F(Measuring, EveryVariedValueIsInTheId) {
+  const Plan plan = planned({"about=pinned,healthy"}).value();
+  EXPECT_NE(plan.cases[0].id, plan.cases[1].id);
+}
+
+TEST(RunDowntime, AMissedLimitDoesNotHideAnInconclusiveCheck) {
+  nlohmann::json result = nlohmann::json::parse(std::ifstream("ci/released/0.1.0/run/result.json"));
+  result["judgement"] = "fail";
+  result["verdict"]["results"] = nlohmann::json::parse(R"([
+    {"check": "outage w", "judgement": "fail", "summary": "9 s", "evidence": [],
+     "budget": {"name": "outage w", "limit": 8, "observed": 9, "unit": "s", "upper": true}},
+    {"check": "no_lost_acks w", "judgement": "inconclusive", "summary": "no final read", "evidence": []}])");
+  EXPECT_EQ(attempt_from_result(result, "r").value().status, Status::kFailed);
+  const Attempt measured = attempt_from_result(result, "r", true).value();
+  EXPECT_EQ(measured.why, "no_lost_acks w: no final read");
+  MatrixResult all;
+  all.is_measurement = true;
+  all.cases.push_back(result_of(Case(), {measured}));
+  EXPECT_EQ(all.exit_code(), 4);
 }
 
 }  // namespace

@@ -313,12 +313,12 @@ class Planner {
     std::string id;
     const std::vector<std::string> values = values_of(row);
     for (std::size_t i = 0; i < values.size(); ++i) {
-      if (values[i] == kPinned || values[i] == kHealthy) continue;
       std::string text = values[i];
       if (axes_[i].name.starts_with(kVaryAxis)) {
         if (axes_[i].values.size() == 1) continue;
         text = id_part(axes_[i].name, text, row[i] + 1);
       }
+      if (text == kPinned || text == kHealthy) continue;
       if (i + 1 == values.size()) text = short_name(text);
       id += (id.empty() ? "" : ".") + as_name(text);
     }

@@ -218,6 +218,17 @@ Attempt of_broken(const Ended& ended, Attempt attempt) {
   return attempt;
 }
 
+void prefer_inconclusive_check(const nlohmann::json& result, Attempt& attempt) {
+  if (attempt.status != Status::kFailed || !attempt.facts.missed_only_limits || !attempt.facts.violations.empty())
+    return;
+  const nlohmann::json& checks = result.at("verdict").at("results");
+  if (std::ranges::none_of(checks, [](const nlohmann::json& check) { return check.at("judgement") == "inconclusive"; }))
+    return;
+  attempt.status = Status::kInconclusive;
+  attempt.evidence = {attempt.why};
+  explain(result, attempt);
+}
+
 // A verdict is as bad as the worst of its checks, or worse.
 std::string contradiction_in(const nlohmann::json& result) {
   const auto judgement = result.at("judgement").get<std::string>();
@@ -252,7 +263,7 @@ std::string without_numbers(std::string_view text) {
   return out;
 }
 
-Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name) {
+Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name, bool is_measured) {
   try {
     if (result.at("format") != kRunResultFormat) return fail(ErrorKind::kInput, "{} is not {}", name, kRunResultFormat);
     if (const std::string wrong = contradiction_in(result); !wrong.empty()) {
@@ -267,6 +278,7 @@ Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_vi
     } else if (attempt.status != Status::kPassed) {
       explain(result, attempt);
       add_unchecked_violations(result, attempt);
+      if (is_measured) prefer_inconclusive_check(result, attempt);
     }
     return attempt;
   } catch (const nlohmann::json::exception& problem) {
@@ -286,7 +298,7 @@ Attempt attempt_of(const Ended& ended) {
     return attempt;
   }
   const nlohmann::json result = nlohmann::json::parse(file, nullptr, false);
-  Result<Attempt> read = attempt_from_result(result, path.string());
+  Result<Attempt> read = attempt_from_result(result, path.string(), ended.is_measured);
   if (!read) {
     attempt.status = Status::kError;
     attempt.why = shortened(read.error().message());

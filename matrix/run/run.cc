@@ -267,7 +267,7 @@ class Runner {
       return clean_up(folder_of(test));
     }
     const auto limit = child.over_limit() ? std::optional(test.limit_s) : std::nullopt;
-    Attempt attempt = attempt_of({gone.folder, child.log(), exit, limit, test.is_broken()});
+    Attempt attempt = attempt_of({gone.folder, child.log(), exit, limit, test.is_broken(), plan_.is_measurement});
     // What a platform can't carry may be known only once it is installed. That is no attempt, and another is of no use.
     if (const auto why = why_not_run(attempt.why); why && attempt.status == Status::kError) {
       give_up(state, *why);

@@ -123,6 +123,9 @@ Selection selected(const matrix::MatrixResult& result, std::size_t most_rows) {
   std::size_t room = result.is_measurement ? SIZE_MAX : most_rows;
   std::size_t omitted = 0;
   for (DowntimeSummary& summary : matrix::summarize_downtime(result)) {
+    if (result.is_measurement &&
+        std::ranges::any_of(summary.variants, [](const VariantSummary& one) { return one.lost_writes > 0; }))
+      selection.rest = "Acknowledged writes were lost. That fails a measurement, even if the scenario allows it.";
     const std::size_t rows = std::min(room, summary.variants.size());
     omitted += summary.variants.size() - rows;
     room -= rows;

@@ -21,7 +21,7 @@ using Cells = std::array<std::string, kColumns.size()>;
 
 struct Selection {
   std::vector<matrix::DowntimeSummary> shown;
-  std::string rest;  // a sentence about what did not fit
+  std::string rest;  // a sentence about what did not fit, or about the loss that fails a measurement
 };
 // A measurement is always shown whole.
 [[nodiscard]] Selection selected(const matrix::MatrixResult& result, std::size_t most_rows);

@@ -49,7 +49,17 @@ TEST(DowntimeReport, AMeasurementFailsOnLostDataButNotOnAMissedLimit) {
   attempt.facts.downtimes[0].ended = false;
   EXPECT_EQ(result.exit_code(), 4);
   result.cases[1].attempts[0].facts.downtimes[0].lost_writes = 3;
+  EXPECT_THAT(downtime_for_terminal(result), HasSubstr("That fails a measurement"));
   EXPECT_EQ(result.exit_code(), 1);
+}
+
+TEST(DowntimeReport, AnOutageThatNeverEndedIsNoMeasurementEvenIfItsRunIsAccepted) {
+  matrix::MatrixResult result = test_tuning();
+  result.is_measurement = true;
+  result.cases[0].attempts[0].facts.downtimes[0].ended = false;
+  EXPECT_EQ(result.exit_code(), 4);
+  result.cases[0].status = matrix::Status::kKnownDefect;
+  EXPECT_EQ(result.exit_code(), 4);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
@@ -101,6 +102,8 @@ Result<matrix::Plan> plan_of(const MatrixOptions& options) {
     }
   }
   CHAMBER_CHECK(matrix::keep_only(plan, only));
+  if (options.times > 1 && std::ranges::any_of(plan.cases, [](const matrix::Case& test) { return test.round > 1; }))
+    return fail(ErrorKind::kInput, "{} already has its repeats; remove --times", options.matrix);
   matrix::repeat(plan, options.times);
   return plan;
 }

@@ -310,6 +310,8 @@ TEST_F(MatrixTest, AMeasurementIsShardedAndMergedLikeAMatrix) {
     EXPECT_THAT(ran.err, HasSubstr("4 runs of 2 variants, about "));
   }
   EXPECT_THAT(chamber({"matrix", "merge", out() + "1", out() + "2", "--out", out()}).out, HasSubstr("8 of 8 cases"));
+  EXPECT_THAT(chamber({"matrix", "plan", out() + "1/plan.json", "--times", "2"}).err,
+              HasSubstr("already has its repeats"));
 }
 
 TEST_F(MatrixTest, DataThatDoesNotFitIsRefusedBeforeAnythingStarts) {
