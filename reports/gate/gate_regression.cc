@@ -83,6 +83,16 @@ void note_one_sided(const std::vector<Difference>& all, Change side, const std::
                                       plural(figures, "figure"), where, fmt::join(scenarios, ", ")));
 }
 
+void note_changed_overrides(const EarlierRelease& baseline, const Candidate& candidate, Finding& finding) {
+  const PairedSetups paired(baseline.figures, candidate.figures);
+  for (const auto& [key, runs] : candidate.runs) {
+    const std::string shared = paired.name(key.first, key.second);
+    if (shared == key.second) continue;
+    finding.notes.push_back(
+        fmt::format("The baseline {} ran {} with other values: {}.", baseline.release, key.first, shared));
+  }
+}
+
 // An undecided figure blocks only if it is a downtime whose median grew by half and by a second.
 void list_undecided(const std::vector<Difference>& all, Finding& finding) {
   std::size_t count = 0;
@@ -128,6 +138,7 @@ Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& a
     finding.offenders.insert(finding.offenders.end(), lacking.begin(), lacking.end());
   }
   list_undecided(all, finding);
+  note_changed_overrides(baseline, candidate, finding);
   note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);
   note_one_sided(all, Change::kOnlyAfter, "this release", finding);
   if (const std::string changes = version_changes(baseline.versions, candidate.versions); !changes.empty()) {

@@ -7,7 +7,7 @@
 namespace chamber {
 namespace {
 
-GateResult gate_on_downtimes(const std::vector<double>& downtimes) {
+GateResult gate_on_downtimes(const std::vector<double>& downtimes, const std::string& earlier_overrides = "") {
   matrix::MatrixResult result = test_matrix(0);
   add_repeats(result, "one", downtimes);
   result.cases[0].attempts[0].facts.notes = {"The limit was scaled."};
@@ -15,7 +15,7 @@ GateResult gate_on_downtimes(const std::vector<double>& downtimes) {
   evidence.earlier = EarlierRelease{"v1", {}};
   for (const double before : {1.44, 1.58, 1.76, 1.93, 2.11, 2.13, 4.1})
     evidence.earlier->figures.push_back(
-        {"failover/scenario-0", "outage vault.register", "s", before, setup_of(result.cases[0])});
+        {"failover/scenario-0", "outage vault.register", "s", before, setup_of(result.cases[0]) + earlier_overrides});
   return judge(read_gate("{name: g, about: x, rules: [{rule: no_regression}]}", "gate.yaml").value(), evidence,
                day_from("2026-11-21").value());
 }
@@ -34,6 +34,30 @@ TEST(UndecidedRegression, IsOtherwiseListedBesideTheNotesOfTheRuns) {
     EXPECT_THAT(render(verdict),
                 testing::AllOf(testing::HasSubstr("before 1.93 s"), testing::HasSubstr("limit was scaled")));
   }
+}
+
+TEST(RegressionBaseline, IsNamedIfItHadOtherOverrides) {
+  EXPECT_THAT(render_gate_text(gate_on_downtimes({1, 1, 1, 1, 1, 1, 1}, " with a=1")),
+              testing::ContainsRegex("with other values: .*a=1"));
+}
+
+TEST(UndecidedRegression, AnUnfinishedOutageIsNeverTheSameOrBetter) {
+  const auto seven_runs = [](double length, bool ended) {
+    matrix::Facts facts;
+    facts.faults = 1;
+    facts.downtimes = {{"w", length, ended}};
+    std::vector<Measured> all;
+    for (const Measured& figure : figures_of("s", facts)) {
+      if (figure.name.ends_with("outage w")) all.insert(all.end(), 7, figure);
+    }
+    return all;
+  };
+  const std::vector<Measured> before = seven_runs(5, true);
+  EXPECT_EQ(differences(before, before).at(0).change, Change::kSame);
+  EXPECT_EQ(differences(before, seven_runs(5, false)).at(0).change, Change::kUndecided);
+  EXPECT_EQ(differences(before, seven_runs(2, false)).at(0).change, Change::kUndecided);
+  EXPECT_EQ(differences(before, seven_runs(9, false)).at(0).change, Change::kWorse);
+  EXPECT_EQ(differences(seven_runs(9, false), before).at(0).change, Change::kBetter);
 }
 
 }  // namespace

@@ -17,6 +17,8 @@ namespace {
 constexpr double kSecond = 1000;
 
 constexpr std::string_view kWithVariant = " with ";
+// Begins the name of an extra figure of each run in which an outage had not ended with the load.
+constexpr const char* kUnfinished = "unfinished ";
 
 struct Values {
   std::vector<double> before;
@@ -93,6 +95,23 @@ Difference difference_of(const Measured& figure, const std::string& setup, const
   return difference;
 }
 
+// The length of an unfinished outage is a lower bound, so it cannot show that nothing got worse.
+void doubt_unfinished_outages(std::vector<Difference>& all) {
+  for (Difference& open : all) {
+    if (!open.name.starts_with(kUnfinished)) continue;
+    if (open.comparison) open.change = Change::kUndecided;
+    open.comparison.reset();
+    for (Difference& one : all) {
+      if (one.scenario != open.scenario || one.setup != open.setup ||
+          !(kUnfinished + one.name + " ").starts_with(open.name + " "))
+        continue;
+      if (one.change == Change::kSame || (one.change == Change::kBetter && open.runs_after > 0))
+        one.change = Change::kUndecided;
+      one.comparison.reset();
+    }
+  }
+}
+
 }  // namespace
 
 std::string setup_of(const std::string& environment, const std::string& configuration, const std::string& substrate,
@@ -125,6 +144,7 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
     const std::string name = "outage " + downtime.workload;
     if (facts.faults > 0 && std::ranges::count(all, name, &Measured::name) == 0)
       all.push_back({scenario, name, "s", downtime.seconds});
+    if (!downtime.ended) all.push_back({scenario, kUnfinished + name, "s", downtime.seconds});
   }
   for (const matrix::Service& service : facts.services) {
     if (service.p99_ms) all.push_back({scenario, "p99 " + service.workload, "ms", *service.p99_ms});
@@ -221,6 +241,7 @@ std::vector<Difference> differences(const std::vector<Measured>& before, const s
     for (const auto& [versions, values] : by_versions(sides))
       all.push_back(difference_of(figure, key[1] + versions, values));
   }
+  doubt_unfinished_outages(all);
   return all;
 }
 

@@ -1,5 +1,7 @@
 #include "reports/results/schema.h"
 
+#include "matrix/measure/variant.h"
+
 namespace chamber::results {
 namespace {
 
@@ -23,6 +25,19 @@ const Steps& steps() {
        "judged TEXT NOT NULL, PRIMARY KEY (release_name, gate))"},
       {"ALTER TABLE chamber_runs ADD COLUMN variant TEXT NOT NULL DEFAULT ''"}};
   return kSteps;
+}
+
+constexpr int kVariantStep = 3;
+
+// Only of single runs: the overrides of a matrix's case came from its environment.
+Result<void> derive_stored_variants(Database& database) {
+  const auto rows = CHAMBER_TRY(
+      database.run("SELECT id, command FROM chamber_runs WHERE environment = '' AND command LIKE '%--set%'"));
+  for (const Row& row : rows) {
+    CHAMBER_TRY(database.run("UPDATE chamber_runs SET variant = $1 WHERE id = $2",
+                             {matrix::variant_of_command(row.at(1).value_or("")), row.at(0)}));
+  }
+  return {};
 }
 
 }  // namespace
@@ -51,6 +66,7 @@ Result<void> migrate(Database& database, int until) {
       for (const std::string& statement : steps().at(static_cast<std::size_t>(step))) {
         CHAMBER_TRY(database.run(statement));
       }
+      if (step == kVariantStep) CHAMBER_CHECK(derive_stored_variants(database));
       CHAMBER_TRY(database.run("INSERT INTO chamber_schema VALUES ($1)", {std::to_string(step + 1)}));
     }
     return {};

@@ -73,8 +73,9 @@ TEST_F(ResultStore, OlderTablesBecomeTodays) {
     ASSERT_TRUE(migrate(*database, 1));
     ASSERT_TRUE(
         database->run("INSERT INTO chamber_runs VALUES ('old', 'old', 1, 'failover/x', '', '', 'complete', 'local', "
-                      "'2026-01-01', 'passed', '', 'v0', ';', 1, 2, '', '')"));
+                      "'2026-01-01', 'passed', '', 'v0', ';', 1, 2, 'chamber run x --set b=2 --set a=1', '')"));
   }
+  EXPECT_THAT(table_of(store().show("old").value()), HasSubstr("a=1, b=2"));
   EXPECT_EQ(store().list({}, 10).value().rows.size(), 1U);
 }
 
