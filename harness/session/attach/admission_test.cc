@@ -358,7 +358,8 @@ TEST(PinnedImage, NeedsADigestAFullVersionADateOrACommit) {
   for (const std::string tag : {":17.5", ":17.5-alpine", ":pg16.4-ts2.17", ":ubi8-16.3-1", ":latest@sha256:0",
                                 ":main-3f2a9c1", ":RELEASE.2025-09-07T16-13-09Z"})
     EXPECT_TRUE(attach::is_pinned_image("example:5000/db" + tag, 2)) << tag;
-  for (const std::string tag : {"", ":latest", ":stable", ":17", ":17-alpine3.21", ":17-3.5", ":latest-pg16"})
+  for (const std::string tag : {"", ":latest", ":stable", ":17", ":17-alpine3.21", ":17-3.5", ":latest-pg16", ":17.x",
+                                ":alpine-3.21", ":latest-ubuntu-22.04"})
     EXPECT_FALSE(attach::is_pinned_image("example:5000/db" + tag, 2)) << tag;
   EXPECT_FALSE(attach::is_pinned_image("vault:1.21", 3));
 }
@@ -413,6 +414,38 @@ TEST_F(Admission, BitnamisMinioIsKnownUnderAnyImageName) {
       add_set("objectstore", R"({"app.kubernetes.io/name": "minio"})"_json, 9000, container);
       expect_row("objectstore", directory == "/data" ? kNone : kRestarting, "is on no volume");
     }
+  }
+}
+
+TEST_F(Admission, EveryContainerNeedsItsConfigMapsAndTheirKeys) {
+  for (const std::string key : {"kept", "renamed"}) {
+    object("/api/v1", "configmaps", "more")["data"]["kept"] = "1";
+    server("vault")["env"][0]["name"] = "A";
+    server("vault")["env"][0]["valueFrom"]["configMapKeyRef"] = {{"name", "more"}, {"key", key}};
+    expect_row("vault", key == "kept" ? kNone : kRestarting, "the key renamed");
+  }
+  pod("vault")["spec"]["containers"][1] = R"({"name": "logs", "envFrom": [{"configMapRef": {"name": "old"}}]})"_json;
+  expect_row("vault", kReplacing, "which is gone");
+}
+
+TEST_F(Admission, ABinaryOrEmptiedConfigMapIsNoBundleOfCertificates) {
+  for (const std::string file : {"", "settings", "trust.p12"}) {
+    server("vault")["envFrom"] = R"([{"configMapRef": {"name": "more"}}])"_json;
+    pod("vault")["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = "2026-01-01T10:00:00Z";
+    json& map = object("/api/v1", "configmaps", "more");
+    map["metadata"]["managedFields"] = R"([{"time": "2026-01-02T10:00:00Z", "fieldsV1": {"f:binaryData": {}}}])"_json;
+    if (!file.empty()) map["binaryData"][file] = "YQ==";
+    expect_row("vault", file == "trust.p12" ? kNone : kRestarting, "was changed after");
+  }
+}
+
+TEST_F(Admission, SynchronousCommitIsReadInEverySpelling) {
+  for (const char* const patch :
+       {R"({"args": ["-c", "Synchronous-Commit=off"]})",
+        R"-({"args": ["--synchronous_commit=$(S)"], "env": [{"name": "S", "value": "off"}]})-",
+        R"({"env": [{"name": "POSTGRESQL_EXTRA_FLAGS", "value": "-csynchronous_commit=0"}]})"}) {
+    use_plain_postgres().update(json::parse(patch));
+    expect_row("postgres", kRestarting, "risk `lost-commits`");
   }
 }
 
