@@ -207,6 +207,12 @@ Result<void> compare(const PlatformFile& next_platform, const servers::Surroundi
   add_new(change.installed.problems, next.prepared.problems);
   add_new(change.installed.problems, change.untested);
   add_new(change.installed.problems, generated);
+  for (const kubernetes::Edit& edit : change.steps.forward.edits) {
+    if (kubernetes::fields::text(edit.object, "/kind") != "NetworkPolicy") continue;
+    change.installed.problems.push_back(
+        {edit.describe() + ": chamber adds policies for its own clients, so a pass does not show that yours get in",
+         edit.origin});
+  }
   return {};
 }
 
