@@ -183,7 +183,8 @@ std::vector<Symptom> symptoms_where(const Verdict& verdict, bool (*wanted)(const
     if (!wanted(check)) continue;
     if (check.violations.empty()) all.push_back(symptom_of(check, nullptr));
     for (const Violation& found : check.violations) {
-      if (check.would_fail || found.excused < found.count) all.push_back(symptom_of(check, &found));
+      const bool is_excused = found.excused > 0 && found.excused >= found.count;
+      if (check.would_fail || !is_excused) all.push_back(symptom_of(check, &found));
     }
   }
   return gravest_first(std::move(all));
@@ -235,7 +236,7 @@ std::string subject_of_check(const CheckResult& check) {
 
 std::string as_sentence(std::string_view text) {
   const std::string sentence = utf8::shortened(text, 260);
-  return sentence.ends_with('.') || sentence.ends_with("…") ? sentence : sentence + ".";
+  return sentence.ends_with('.') || sentence.ends_with('?') || sentence.ends_with("…") ? sentence : sentence + ".";
 }
 
 }  // namespace chamber
