@@ -37,10 +37,11 @@ std::vector<OutagePiece> pieces_of_outage(const RunEvidence& run, const LoadOuta
   for (const OutageExplanation& one : explanations) cuts.insert({one.part.start_s, one.part.end_s});
   std::vector<OutagePiece> pieces;
   double at_s = outage.start_s;
-  for (auto cut = cuts.upper_bound(at_s); at_s < outage.end_s; at_s = *cut++) {
+  for (auto cut = cuts.upper_bound(at_s); cut != cuts.end() && *cut <= outage.end_s; ++cut) {
     const auto found = std::ranges::find_if(
         explanations, [&](const OutageExplanation& one) { return one.part.start_s <= at_s && *cut <= one.part.end_s; });
     pieces.push_back({at_s, *cut, found == explanations.end() ? nullptr : &*found});
+    at_s = *cut;
   }
   return pieces;
 }

@@ -27,9 +27,10 @@ class OperatorFaults : public KindCells {
 
 // The old primary keeps the load's sessions, so only new connections see the loss and the outage.
 TEST_F(OperatorFaults, RowsThatOnlyAnIsolatedPrimaryHasAreLost) {
-  const Ended run = long_run({"run", "postgres-isolated-primary-keeps-writing", "--on", "kind", "--set",
-                              "checks=[{no_lost_acks: postgres.append}, {outage: postgres.append, at_most: 2s}, "
-                              "{roles_changed: postgres.primary}]"});
+  const std::string checks =
+      "checks=[{no_lost_acks: postgres.append}, {outage: postgres.append, at_most: 2s}, "
+      "{roles_changed: postgres.primary}]";
+  const Ended run = long_run({"run", "postgres-isolated-primary-keeps-writing", "--on", "kind", "--set", checks});
   ASSERT_EQ(run.code, 1) << run.out << run.err;
   EXPECT_EQ(judgement_of("no_lost_acks postgres.append"), "fail");
   EXPECT_EQ(judgement_of("outage postgres.append"), "fail");

@@ -84,7 +84,7 @@ class ImportBuilder {
   std::unordered_map<std::string, std::uint64_t> texts_;
   std::unordered_map<std::string, std::uint16_t> names_ = {{"", 0}};
   std::vector<std::int64_t> words_;  // of the payload that is being read
-  bool late_values_ = false;  // what an operation wrote stood in its completion alone
+  bool late_values_ = false;         // what an operation wrote stood in its completion alone
 };
 
 }  // namespace chamber
