@@ -108,7 +108,7 @@ class Drawer {
     DrawnFault fault{.at = at,
                      .kind = kind.spec.name,
                      .component = component.name,
-                     .target = pick_target(component),
+                     .target = kind.spec.takes_target ? pick_target(component) : "",
                      .length = between({ranges.shortest, ranges.longest}),
                      .aftermath = ranges.aftermath,
                      .parameters = {}};
@@ -163,7 +163,8 @@ class Drawer {
       if (other.whole_again() < fault.at || other.at > fault.whole_again()) continue;
       ++at_once;
       if (other.component == fault.component) ++of_component;
-      if (other.target == fault.target) return false;
+      // A fault without a target hits every component.
+      if (other.target == fault.target || other.target.empty() || fault.target.empty()) return false;
     }
     const auto component = std::find_if(components_.begin(), components_.end(),
                                         [&](const ChaosComponent* one) { return one->name == fault.component; });
@@ -222,7 +223,8 @@ std::string describe(const ChaosSchedule& schedule) {
   };
   for (const DrawnFault& fault : schedule.faults) {
     quiet_until(fault.at);
-    text += fmt::format("{:>9.1f}s  {} {}", seconds(fault.at), fault.kind, fault.target);
+    text +=
+        fmt::format("{:>9.1f}s  {}{}{}", seconds(fault.at), fault.kind, fault.target.empty() ? "" : " ", fault.target);
     if (fault.length > Duration::zero()) text += fmt::format(" for {:.1f}s", seconds(fault.length));
     for (const auto& [name, value] : fault.parameters) text += fmt::format(" {} {}", name, value);
     text += "\n";

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <utility>
 #include <vector>
@@ -73,6 +74,25 @@ class FakeLinks final : public Links {
   mutable LinkCounters counters_;
 };
 
+class FakeApiServer final : public ApiServer {
+ public:
+  Result<void> stop(Outage how, Duration) override {
+    if (effective) outage = how;
+    return {};
+  }
+  Result<void> resume() override {
+    outage.reset();
+    return {};
+  }
+  Result<Duration> connect_time(Deadline) override {
+    if (!outage) return Duration(1);
+    return fail(outage == Outage::kDrops ? ErrorKind::kTimeout : ErrorKind::kUnavailable, "no connection");
+  }
+
+  bool effective = true;
+  std::optional<Outage> outage;
+};
+
 // Pods of which the budget lets `may` go, on one Kubernetes node, or spread over two.
 class FakePods final : public Pods, public Hosts {
  public:
@@ -117,6 +137,7 @@ class FakePods final : public Pods, public Hosts {
     return std::vector<std::string>{name == "host" ? "vault-0" : "vault-1"};
   }
   Result<std::vector<std::string>> all() override { return std::vector<std::string>{"control", "host", "host-2"}; }
+  Result<HostPlace> place_of(const std::string& name) override { return places[name]; }
   Links& links() override { return host_links; }
   [[nodiscard]] std::uint16_t port() const override { return 10256; }
   Result<void> cordon(const std::string&, Duration) override {
@@ -138,7 +159,9 @@ class FakePods final : public Pods, public Hosts {
     host = {.processes = 40, .turns = 900, .answers = true, .over = std::chrono::seconds(1)};
     return {};
   }
-  Result<void> stop(const std::string&, Duration) override {
+  Result<void> stop(const std::string& name, Duration) override {
+    if (on_stop) CHAMBER_CHECK(on_stop(name));
+    const std::lock_guard lock(stopping_);
     if (effective) host = {};
     return {};
   }
@@ -148,6 +171,8 @@ class FakePods final : public Pods, public Hosts {
   HostReading host{.processes = 40, .turns = 900, .answers = true, .over = std::chrono::seconds(1)};
   std::vector<std::string> came_back;
   FakeLinks host_links;
+  std::map<std::string, HostPlace> places;
+  std::function<Result<void>(const std::string& host)> on_stop;
   bool spread = false;
   std::atomic<int> may = 1;
   bool effective = true;
@@ -156,6 +181,7 @@ class FakePods final : public Pods, public Hosts {
  private:
   std::map<std::string, int> lives_;
   bool cordoned_ = false;
+  std::mutex stopping_;
 };
 
 // Nodes with one process each, which signals may or may not reach.
@@ -317,6 +343,8 @@ class FakeSubstrate final : public Substrate,
   }
   Result<void> write_file(std::string_view, const NodeFile&) override { return {}; }
   [[nodiscard]] Result<std::string> read_file(std::string_view, std::string_view) const override { return ""; }
+  Result<std::vector<std::string>> data_directories(std::string_view) override { return volumes; }
+  std::vector<std::string> volumes;
   [[nodiscard]] Dns* dns() override { return this; }
   [[nodiscard]] Clocks* clocks() override { return this; }
   [[nodiscard]] Disks* disks() override { return has_disk ? &fake_disks : nullptr; }
@@ -327,13 +355,18 @@ class FakeSubstrate final : public Substrate,
   [[nodiscard]] Result<Address> address(std::string_view, std::string_view) const override { return Address{"", 0}; }
   [[nodiscard]] Result<Address> published(std::string_view) const override { return Address{"", 0}; }
   [[nodiscard]] std::string log_tail(std::string_view, std::string_view, int) const override { return ""; }
-  [[nodiscard]] std::string log_path(std::string_view, std::string_view) const override { return ""; }
+  [[nodiscard]] std::string log_path(std::string_view node, std::string_view) const override {
+    return log_folder.empty() ? "" : fmt::format("{}/{}.log", log_folder, node);
+  }
+  std::string log_folder;
   [[nodiscard]] Links* links() override { return &links_; }
   [[nodiscard]] std::string why_no_links() const override { return ""; }
 
   [[nodiscard]] Pods* pods() override { return are_pods ? &pods_ : nullptr; }
   [[nodiscard]] Hosts* hosts() override { return are_pods ? &pods_ : nullptr; }
   [[nodiscard]] FakePods& fake_pods() { return pods_; }
+  [[nodiscard]] ApiServer* api_server() override { return are_pods ? &fake_api : nullptr; }
+  FakeApiServer fake_api;
   bool are_pods = true;
   [[nodiscard]] FakeLinks& fake_links() { return links_; }
   void supervise(const std::string& node) { running_[node].push_back(++last_pid_); }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/faults/api_faults.h"
 #include "chaos/faults/node_fault.h"
 
 namespace chamber {
@@ -9,8 +10,9 @@ namespace chamber {
 const std::vector<ActionDefinition>& fault_definitions() {
   static const std::vector<ActionDefinition> definitions = [] {
     std::vector<ActionDefinition> all;
-    for (const auto& more : {process_faults(), disk_faults(), name_faults(), memory_faults(), clock_faults(),
-                             upgrade_faults(), link_faults(), pod_faults(), host_faults(), host_link_faults()})
+    for (const auto& more :
+         {process_faults(), disk_faults(), name_faults(), memory_faults(), clock_faults(), upgrade_faults(),
+          link_faults(), wipe_faults(), pod_faults(), host_faults(), host_link_faults(), api_faults()})
       all.insert(all.end(), more.begin(), more.end());
     return all;
   }();

@@ -60,6 +60,16 @@ TEST_F(FaultTest, EveryKindProvesItselfAndIsUndone) {
   }
 }
 
+TEST_F(FaultTest, AFaultOnOnePortIsProvenOnThatPort) {
+  for (const auto& [written, number] : std::map<std::string, std::string>{{"api", "8200"}, {"8201", "8201"}}) {
+    const auto fault = make("partition", {{"port", written}});
+    EXPECT_EQ(fault->describe(), "partition vault-0 on port " + number);
+    ASSERT_TRUE(fault->apply());
+    EXPECT_THAT(fault->prove({}).value(), HasSubstr("vault-0:" + number));
+    ASSERT_TRUE(fault->undo());
+  }
+}
+
 // chaos-mesh#1389, #3612: faults that report success and do nothing.
 TEST_F(FaultTest, AFaultThatDoesNothingIsNotProven) {
   substrate_.signals_work = false;

@@ -121,6 +121,12 @@ void NodeStates::keep_affected(const std::vector<std::string>& nodes) {
   for (const std::string& name : nodes) nodes_[name].stays_affected = true;
 }
 
+bool NodeStates::have_recovered(const std::vector<std::string>& nodes) const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::none_of(
+      nodes, [this](const std::string& name) { return nodes_.at(name).needs_recovery || nodes_.at(name).is_given_up; });
+}
+
 std::set<std::string> NodeStates::given_up() const {
   const std::lock_guard lock(mutex_);
   std::set<std::string> names;

@@ -40,6 +40,8 @@ class NodeStates {
   void keep_affected(const std::vector<std::string>& nodes);
   // Ends the background recoveries, and waits for them. After the last end().
   void stop_retries();
+  // None of them still has to recover from a restart, or was given up.
+  [[nodiscard]] bool have_recovered(const std::vector<std::string>& nodes) const;
   // The nodes that have not recovered.
   [[nodiscard]] std::set<std::string> given_up() const;
 

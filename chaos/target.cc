@@ -35,6 +35,7 @@ Result<std::vector<std::string>> resolve_one(std::string_view target, const std:
     if (node.name == target) return std::vector<std::string>{node.name};
   }
   if (target == "clients") return std::vector<std::string>{"harness"};
+  if (target == kKubernetesApi) return std::vector<std::string>{kKubernetesApi};
   const auto dot = target.find('.');
   if (dot == std::string_view::npos) return fail(ErrorKind::kInput, "the cell has no node '{}'", target);
   const std::string_view component = target.substr(0, dot);

@@ -17,7 +17,9 @@ SCHEMA = ROOT / "harness/schemas/scenario.json"
 MARKED = re.compile(r"(<!-- begin: ci/word_tables\.py ([\w-]+) -->\n)(.*?)(<!-- end -->\n)", re.DOTALL)
 # What every entry of a list has: said once, in a table of its own.
 OF_ANY_LOAD = ("workload", "as", "rate", "up_to", "steps", "clients", "timeout")
-OF_ANY_FAULT = ("at", "do", "target", "for")
+OF_ANY_FAULT = ("at", "do", "target", "for", "as", "when", "until")
+# These belong to `when`. An action without that key may have a parameter of the same name.
+OF_WHEN = ("within", "after")
 OF_ANY_COMPONENT = ("nodes", "tolerates", "engine", "version")
 
 
@@ -61,6 +63,8 @@ def default_of(schema: Schema) -> str | None:
 
 
 def parameters(entry: Schema, common: typing.Collection[str]) -> dict[str, Schema]:
+    if "when" in common and "when" in entry["properties"]:
+        common = (*common, *OF_WHEN)
     return {name: schema for name, schema in entry["properties"].items() if name not in common}
 
 
@@ -151,6 +155,7 @@ def tables(schema: Schema) -> dict[str, str]:
         "check-parameters": meanings(language, language.checks, ()),
         "judges": judges(language),
         "targets": named("Target", language.choices(schema["$defs"]["target"])),
+        "events": named("Event", language.choices(schema["$defs"]["event_name"])),
         "budgets": named("Budget", budgets),
     }
 

@@ -1,4 +1,6 @@
 #include <algorithm>
+#include <functional>
+#include <thread>
 
 #include "chaos/faults/node_fault.h"
 #include "chaos/faults/start_failure.h"
@@ -20,39 +22,28 @@ class HostFault : public NodeFault {
 
   Result<void> apply() override {
     CHAMBER_CHECK(choose());
-    for (std::size_t i = 0; i < hurt_.size(); ++i) {
-      const Result<void> done = hurt(hurt_[i], request_.time_to_live);
-      if (done) continue;
-      // Half a fault is none.
-      Result<void> outcome = done;
-      hurt_.resize(i);
-      if (const auto undone = undo(); !undone) outcome = std::move(outcome).context(undone.error().message());
-      return outcome;
-    }
-    return {};
+    Result<void> outcome = on_each([this](Host& host) -> Result<void> {
+      CHAMBER_CHECK(hurt(host, request_.time_to_live));
+      host.was_hit = true;
+      return {};
+    });
+    if (outcome) return {};
+    // Half a fault is none.
+    std::erase_if(hurt_, [](const Host& host) { return !host.was_hit; });
+    if (const auto undone = undo(); !undone) outcome = std::move(outcome).context(undone.error().message());
+    return outcome;
   }
 
   Result<std::string> prove(const std::stop_token& stop) override {
+    CHAMBER_CHECK(on_each([&](Host& host) { return await_effect(host, stop); }));
     std::string proof;
     for (const Host& host : hurt_) {
-      if (!host.before.answers) {
-        return fail(ErrorKind::kSystem, "the Kubernetes node {} did not answer before either", host.name);
-      }
-      HostReading reading;
-      CHAMBER_CHECK(eventually({.what = fmt::format("the fault to take effect on the Kubernetes node {}", host.name),
-                                .deadline = Deadline::in(kBites),
-                                .stop = stop},
-                               [&]() -> Result<void> {
-                                 reading = CHAMBER_TRY(hosts_.look(host.name));
-                                 if (is_hurt(reading)) return {};
-                                 return fail(ErrorKind::kUnavailable, "{} processes, scheduled {} times, {}",
-                                             reading.processes, reading.turns, words(reading.answers));
-                               }));
       proof += fmt::format(
           "{}the Kubernetes node {} with {}: {} processes before, {} now, scheduled {} times in {:.1f} s ({} before); "
           "it {}",
-          proof.empty() ? "" : "; ", host.name, fmt::join(host.nodes, ", "), host.before.processes, reading.processes,
-          reading.turns, seconds(reading.over), host.before.turns, words(reading.answers));
+          proof.empty() ? proof_prefix_ : "; ", host.name, pods_text(host.nodes), host.before.processes,
+          host.after.processes, host.after.turns, seconds(host.after.over), host.before.turns,
+          words(host.after.answers));
     }
     return proof;
   }
@@ -62,6 +53,8 @@ class HostFault : public NodeFault {
     std::string name;
     std::vector<std::string> nodes;  // the cell's nodes that are on it
     HostReading before = {};
+    HostReading after = {};
+    bool was_hit = false;
   };
 
   virtual Result<void> hurt(const Host& host, Duration time_to_live) = 0;
@@ -74,21 +67,47 @@ class HostFault : public NodeFault {
  private:
   static const char* words(bool answers) { return answers ? "answers" : "does not answer"; }
 
-  Result<void> choose() {
-    for (const std::string& target : request_.targets) {
-      const std::string name = CHAMBER_TRY(pods_.host_of(target));
-      if (name.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", target);
-      if (std::any_of(hurt_.begin(), hurt_.end(), [&](const Host& host) { return host.name == name; })) continue;
-      Host host{.name = name, .nodes = CHAMBER_TRY(hosts_.nodes_on(name))};
-      host.before = CHAMBER_TRY(hosts_.look(name));
-      hurt_.push_back(std::move(host));
+  // All at once. The first error counts.
+  Result<void> on_each(const std::function<Result<void>(Host&)>& work) {
+    std::vector<Result<void>> outcomes(hurt_.size());
+    std::vector<std::jthread> threads;
+    for (std::size_t i = 0; i < hurt_.size(); ++i) threads.emplace_back([&, i] { outcomes[i] = work(hurt_[i]); });
+    threads.clear();
+    for (const Result<void>& outcome : outcomes) {
+      if (!outcome) return outcome;
     }
     return {};
+  }
+
+  Result<void> choose() {
+    const ScopedHosts scoped = CHAMBER_TRY(workers_in_scope(substrate_, request_));
+    proof_prefix_ = scoped.proof_prefix;
+    for (const std::string& name : scoped.names) hurt_.push_back({.name = name, .nodes = {}});
+    return on_each([this](Host& host) -> Result<void> {
+      host.nodes = CHAMBER_TRY(hosts_.nodes_on(host.name));
+      host.before = CHAMBER_TRY(hosts_.look(host.name));
+      return {};
+    });
+  }
+
+  Result<void> await_effect(Host& host, const std::stop_token& stop) {
+    if (!host.before.answers)
+      return fail(ErrorKind::kSystem, "the Kubernetes node {} did not answer before either", host.name);
+    const Wait wait{.what = fmt::format("the fault to take effect on the Kubernetes node {}", host.name),
+                    .deadline = Deadline::in(kBites),
+                    .stop = stop};
+    return eventually(wait, [&]() -> Result<void> {
+      host.after = CHAMBER_TRY(hosts_.look(host.name));
+      if (is_hurt(host.after)) return {};
+      return fail(ErrorKind::kUnavailable, "{} processes, scheduled {} times, {}", host.after.processes,
+                  host.after.turns, words(host.after.answers));
+    });
   }
 
   Pods& pods_;
   Hosts& hosts_;
   std::vector<Host> hurt_;
+  std::string proof_prefix_;
 };
 
 class PauseNode final : public HostFault {
@@ -163,6 +182,7 @@ std::vector<ActionDefinition> host_faults() {
   return {
       {{.name = "pause_node",
         .doc = "Freezes every process of the target's Kubernetes node and of its pods.",
+        .parameters = {host_scope()},
         .takes_kubernetes_node = true,
         .requirements = {{Capability::kPods}},
         .stops_service = true,
@@ -172,6 +192,7 @@ std::vector<ActionDefinition> host_faults() {
       {{.name = "stop_node",
         .doc = "Kills every process of the target's Kubernetes node at once. The node is started again when the fault "
                "ends.",
+        .parameters = {host_scope()},
         .takes_kubernetes_node = true,
         .requirements = {{Capability::kPods}},
         .stops_service = true,

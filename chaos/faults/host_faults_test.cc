@@ -143,5 +143,69 @@ TEST_F(HostLinkTest, HalfACutIsNone) {
   EXPECT_EQ(links_.active(), 0U);
 }
 
+class ZoneFaultTest : public HostLinkTest {
+ protected:
+  ZoneFaultTest() { pods_.places = {{"control", {"", true}}, {"host", {"zone-a"}}, {"host-2", {"zone-a"}}}; }
+  std::unique_ptr<Fault> of_zone(const std::string& kind) { return make(kind, {{"scope", "zone"}}); }
+  FakePods& pods_ = substrate_.fake_pods();
+};
+
+TEST_F(ZoneFaultTest, AllNodesStopAtOnce) {
+  std::atomic<int> stopping = 0;
+  pods_.on_stop = [&](const std::string&) {
+    ++stopping;
+    return eventually({"the other node", Deadline::in(std::chrono::seconds(30))}, [&]() -> Result<void> {
+      if (stopping == 2) return {};
+      return fail(ErrorKind::kUnavailable, "it is not being stopped");
+    });
+  };
+  const auto fault = of_zone("stop_node");
+  EXPECT_EQ(fault->describe(), "stop_node vault-0 (zone)");
+  ASSERT_TRUE(fault->apply());
+  EXPECT_THAT(fault->prove({}).value(), testing::AllOf(HasSubstr("all of zone-a: "), HasSubstr("host-2 with vault-1")));
+  ASSERT_TRUE(fault->undo());
+  EXPECT_THAT(fault->restarted(), testing::ElementsAre("vault-0", "vault-1"));
+}
+
+TEST_F(ZoneFaultTest, HalfAZoneIsStartedAgain) {
+  pods_.on_stop = [](const std::string& host) -> Result<void> {
+    if (host == "host") return fail(ErrorKind::kHarness, "Docker refuses");
+    return {};
+  };
+  EXPECT_FALSE(of_zone("stop_node")->apply());
+  EXPECT_THAT(pods_.came_back, testing::ElementsAre("vault-1"));
+}
+
+TEST_F(ZoneFaultTest, APartitionKeepsTheLinksInsideTheZone) {
+  const auto cut_off = [this](const std::unique_ptr<Fault>& fault) {
+    EXPECT_TRUE(fault->apply() && fault->undo());
+    return links_.ends_of_last();
+  };
+  EXPECT_EQ(cut_off(of_zone("partition_node")), FakeLinks::Ends({"control"}, {"host", "host-2"}));
+  const FakeLinks::Ends one_node({"control", "host-2"}, {"host"});
+  EXPECT_EQ(cut_off(make("partition_node")), one_node);
+  pods_.places["host-2"].zone = "zone-b";
+  EXPECT_EQ(cut_off(of_zone("partition_node")), one_node);
+  pods_.places.clear();
+  EXPECT_EQ(cut_off(of_zone("partition_node")), one_node) << "each node is a zone of its own";
+}
+
+TEST_F(ZoneFaultTest, ADrainRespectsTheBudgetAcrossTheZone) {
+  const auto drain = of_zone("drain");
+  ASSERT_TRUE(drain->apply());
+  EXPECT_THAT(drain->prove({}).value(), HasSubstr("host and host-2 take no pods; vault-0 evicted; vault-1 refused"));
+  ASSERT_TRUE(drain->undo());
+}
+
+TEST_F(ZoneFaultTest, TheControlPlaneIsNoTarget) {
+  pods_.places["host"].is_control_plane = true;
+  for (const char* const kind : {"pause_node", "stop_node", "partition_node", "loss_node"}) {
+    const Result<void> applied = make(kind, {{"share", 0.3}})->apply();
+    ASSERT_FALSE(applied) << kind;
+    EXPECT_THAT(applied.error().message(), HasSubstr("never done to the control-plane node"));
+  }
+  EXPECT_EQ(links_.active(), 0U);
+}
+
 }  // namespace
 }  // namespace chamber

@@ -42,10 +42,11 @@ class HostLinkFault final : public NodeFault {
       lost += CHAMBER_TRY(lost_on(way, stop));
       links.push_back(way.from + " > " + way.to);
     }
-    std::string proof = fmt::format("{} packets lost between Kubernetes nodes: {}", lost, fmt::join(links, ", "));
+    std::string proof =
+        proof_prefix_ + fmt::format("{} packets lost between Kubernetes nodes: {}", lost, fmt::join(links, ", "));
     for (const std::string& host : targets_) {
       const std::vector<std::string> nodes = CHAMBER_TRY(hosts_.nodes_on(host));
-      proof += fmt::format("; {} has {}", host, fmt::join(nodes, ", "));
+      proof += fmt::format("; {} has {}", host, pods_text(nodes));
     }
     if (!link_.drop) return proof;
     for (const PodWay& way : pod_ways_) {
@@ -85,8 +86,10 @@ class HostLinkFault final : public NodeFault {
   };
 
   Result<void> choose() {
-    targets_ = CHAMBER_TRY(hosts_of(request_.targets));
-    others_ = CHAMBER_TRY(request_.others.empty() ? hosts_.all() : hosts_of(request_.others));
+    const ScopedHosts scoped = CHAMBER_TRY(workers_in_scope(substrate_, request_));
+    targets_ = scoped.names;
+    proof_prefix_ = scoped.proof_prefix;
+    others_ = CHAMBER_TRY(other_end());
     std::erase_if(others_, [&](const std::string& host) { return contains(targets_, host); });
     if (others_.empty()) {
       return fail(ErrorKind::kUnavailable, "{}: there is no other Kubernetes node on the other side", describe());
@@ -100,14 +103,9 @@ class HostLinkFault final : public NodeFault {
     return {};
   }
 
-  Result<std::vector<std::string>> hosts_of(const std::vector<std::string>& nodes) {
-    std::vector<std::string> names;
-    for (const std::string& node : nodes) {
-      const std::string name = CHAMBER_TRY(substrate_.pods()->host_of(node));
-      if (name.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", node);
-      if (!contains(names, name)) names.push_back(name);
-    }
-    return names;
+  Result<std::vector<std::string>> other_end() {
+    if (request_.others.empty()) return hosts_.all();
+    return CHAMBER_TRY(hosts_in_scope(substrate_, request_, request_.others)).names;
   }
 
   Result<void> choose_way(const std::string& from, const std::string& to) {
@@ -161,6 +159,7 @@ class HostLinkFault final : public NodeFault {
   Hosts& hosts_;
   Links& links_;
   LinkRule link_;
+  std::string proof_prefix_;
   std::vector<std::string> targets_;  // Kubernetes nodes, and the others
   std::vector<std::string> others_;
   std::vector<Way> ways_;
@@ -180,7 +179,7 @@ std::vector<ActionDefinition> host_link_faults() {
   return {
       {{.name = "partition_node",
         .doc = "Partitions the target's Kubernetes node from the others. Only the load still reaches its pods.",
-        .parameters = {to, link_direction()},
+        .parameters = {to, link_direction(), host_scope()},
         .takes_kubernetes_node = true,
         .requirements = {{Capability::kPods}},
         .stops_service = true,
@@ -190,7 +189,7 @@ std::vector<ActionDefinition> host_link_faults() {
       {{.name = "loss_node",
         .doc = "Drops a share of the packets between the target's Kubernetes node and the others, except those of the "
                "load.",
-        .parameters = {lost_share(), to, link_direction()},
+        .parameters = {lost_share(), to, link_direction(), host_scope()},
         .takes_kubernetes_node = true,
         .requirements = {{Capability::kPods}},
         .why_no_findings = language::never_has_findings,

@@ -4,7 +4,10 @@
 #include <cmath>
 #include <utility>
 
+#include "chaos/faults/api_faults.h"
 #include "harness/base/eventually.h"
+#include "harness/cell/target_list.h"
+#include "scenarios/language/network/fault_port.h"
 
 namespace chamber {
 namespace {
@@ -30,10 +33,22 @@ class LinkHarm : public NodeFault {
         link_(link),
         links_(*substrate.links()),
         probes_(std::move(probes)),
-        with_api_server_(with_api_server) {}
+        with_api_server_(with_api_server) {
+    if (link.port == 0) return;
+    for (Probe& probe : probes_) probe.port = link.port;
+  }
+
+  [[nodiscard]] std::string describe() const override { return NodeFault::describe() + on_port(); }
+
+  Result<void> prepare() override {
+    CHAMBER_CHECK(measure_before());
+    is_prepared_ = true;
+    return {};
+  }
 
   Result<void> apply() override {
-    CHAMBER_CHECK(measure_before());
+    if (!is_prepared_) CHAMBER_CHECK(measure_before());
+    read_counters();
     std::vector<std::string> others = request_.others;
     if (with_api_server_) others.emplace_back(kApiServerEnd);
     if (direction() != "in") {
@@ -51,11 +66,14 @@ class LinkHarm : public NodeFault {
   }
 
  protected:
-  virtual Result<void> measure_before() = 0;
+  virtual Result<void> measure_before() { return {}; }
+  // Never ahead, because other faults count too.
+  virtual void read_counters() {}
   [[nodiscard]] const std::vector<Probe>& probes() const { return probes_; }
   [[nodiscard]] LinkCounters counters(const std::string& from, const std::string& to) const {
-    return links_.counters(from, to);
+    return link_.port == 0 ? links_.counters(from, to) : links_.port_counters(from, to, link_.port);
   }
+  [[nodiscard]] std::string on_port() const { return link_.port == 0 ? "" : fmt::format(" on port {}", link_.port); }
   Result<Duration> try_way(const Probe& probe, Duration longest) {
     return links_.connect_time(probe.from, probe.to, probe.port, Deadline::in(longest));
   }
@@ -66,6 +84,7 @@ class LinkHarm : public NodeFault {
   Links& links_;
   std::vector<Probe> probes_;
   bool with_api_server_;
+  bool is_prepared_ = false;
   std::vector<LinkFaultId> ids_;
 };
 
@@ -154,8 +173,8 @@ class Loss final : public LinkHarm {
       // Whether it got through does not matter; the link's own counter says what was dropped on the way.
       static_cast<void>(try_way(probe_, milliseconds(50)).ok());
       if (const std::uint64_t lost = dropped(); lost > dropped_before_)
-        return fmt::format("{} packets lost between {} and {} after {} connections", lost, probe_.from, probe_.to,
-                           i + 1);
+        return fmt::format("{} packets lost{} between {} and {} after {} connections", lost, on_port(), probe_.from,
+                           probe_.to, i + 1);
     }
     return fail(ErrorKind::kSystem, "no packet was lost in {} connections", tries);
   }
@@ -166,10 +185,11 @@ class Loss final : public LinkHarm {
     // A substrate may be able to connect from one side only.
     const auto open =
         std::ranges::find_if(probes(), [&](const Probe& one) { return try_way(one, milliseconds(500)).ok(); });
+    if (open == probes().end() && link_.port != 0) return fail(ErrorKind::kSystem, "neither end listens{}", on_port());
     probe_ = open == probes().end() ? probes().front() : *open;
-    dropped_before_ = dropped();
     return {};
   }
+  void read_counters() override { dropped_before_ = dropped(); }
 
   [[nodiscard]] std::uint64_t dropped() const {
     return counters(probe_.from, probe_.to).dropped + counters(probe_.to, probe_.from).dropped;
@@ -192,8 +212,8 @@ class Thin final : public LinkHarm {
           const LinkCounters seen = sum();
           const std::uint64_t held = seen.delayed - before_.delayed;
           if (held < kEnough) return fail(ErrorKind::kSystem, "{} waited", held);
-          proof =
-              fmt::format("{} packets waited for their turn and {} were dropped", held, seen.dropped - before_.dropped);
+          proof = fmt::format("{} packets{} waited for their turn and {} were dropped", held, on_port(),
+                              seen.dropped - before_.dropped);
           return {};
         }));
     return proof;
@@ -202,10 +222,7 @@ class Thin final : public LinkHarm {
  private:
   static constexpr std::uint64_t kEnough = 10;
 
-  Result<void> measure_before() override {
-    before_ = sum();
-    return {};
-  }
+  void read_counters() override { before_ = sum(); }
 
   [[nodiscard]] LinkCounters sum() const {
     LinkCounters sum;
@@ -225,6 +242,11 @@ class Thin final : public LinkHarm {
 
 std::vector<Probe> probes_between(const ActionRequest& request, const Substrate& substrate) {
   std::vector<Probe> probes;
+  if (contains(request.others, kKubernetesApi)) {
+    for (const std::string& target : request.targets)
+      probes.push_back({target, kKubernetesApi, ApiServer::kServicePort});
+    return probes;
+  }
   const auto add = [&](const std::vector<std::string>& from, const std::vector<std::string>& to) {
     for (const NodeSpec& spec : substrate.nodes()) {
       if (!contains(to, spec.name) || spec.ports.empty()) continue;
@@ -234,6 +256,21 @@ std::vector<Probe> probes_between(const ActionRequest& request, const Substrate&
   add(request.others, request.targets);
   add(request.targets, request.others);
   return probes;
+}
+
+// Zero without the parameter.
+Result<std::uint16_t> port_of_fault(const ActionRequest& request, const Substrate& substrate) {
+  if (!request.values.contains("port")) return std::uint16_t{0};
+  const auto ports_of = [&](const std::vector<std::string>& nodes) {
+    language::NamedPorts ports;
+    for (const NodeSpec& spec : substrate.nodes()) {
+      if (!contains(nodes, spec.name)) continue;
+      for (const PortSpec& port : spec.ports) ports.emplace(port.name, port.number);
+    }
+    return ports;
+  };
+  return language::port_number(request.get_or<std::string>("port", ""), ports_of(request.targets),
+                               ports_of(request.others));
 }
 
 template <typename T>
@@ -254,8 +291,10 @@ MadeAction on_links(ActionRequest full, Platform& platform) {
   for (const std::string& target : full.targets) {
     if (contains(full.others, target)) return fail(ErrorKind::kInput, "{}: {} is on both sides", full.name, target);
   }
-  const LinkRule link = CHAMBER_TRY(link_rule(full));
-  return std::make_unique<T>(full, substrate, link, probes_between(full, substrate), with_api_server);
+  LinkRule link = CHAMBER_TRY(link_rule(full));
+  link.port = CHAMBER_TRY(port_of_fault(full, substrate));
+  return with_api_evidence(std::make_unique<T>(full, substrate, link, probes_between(full, substrate), with_api_server),
+                           full, *substrate.links());
 }
 
 }  // namespace
@@ -310,11 +349,15 @@ std::vector<ActionDefinition> link_faults() {
                                           .doc = "The bandwidth in each direction, such as 2MiB.",
                                           .required = true,
                                           .bounds = document::Bounds<std::int64_t>{1024, 1 << 30}};
+  const spec::ParameterSpec port = {
+      .name = "port",
+      .type = spec::ParameterType::kPort,
+      .doc = "Only packets from or to this port: a number, or a name such as patroni. The default is all packets."};
   const spec::ParameterSpec direction = link_direction();
   const RandomParameter any_way{.name = "direction", .choices = {"both", "in", "out"}};
   return {{{.name = "partition",
             .doc = "Network partition: no packet passes between the target and the others.",
-            .parameters = {to, direction},
+            .parameters = {to, direction, port},
             .stops_service = true,
             .why_no_findings = language::never_has_findings,
             .effects = {.silences = true, .on_links = true},
@@ -323,7 +366,7 @@ std::vector<ActionDefinition> link_faults() {
            RandomRanges{seconds(4), seconds(12), seconds(15), 0, 3, {any_way}}},
           {{.name = "delay",
             .doc = "Network latency: packets are delayed.",
-            .parameters = {add, jitter, to, direction},
+            .parameters = {add, jitter, to, direction, port},
             .requirements = {{Capability::kPacketDelay}},
             .why_no_findings = language::never_has_findings,
             .effects = {.on_links = true},
@@ -332,14 +375,14 @@ std::vector<ActionDefinition> link_faults() {
            RandomRanges{seconds(5), seconds(15), seconds(5), 2, 1, {{"add", "ms", 10, 80}, {"jitter", "ms", 0, 9}}}},
           {{.name = "loss",
             .doc = "Packet loss: a share of the packets is dropped.",
-            .parameters = {lost_share(), to, direction},
+            .parameters = {lost_share(), to, direction, port},
             .why_no_findings = language::never_has_findings,
             .effects = {.on_links = true}},
            on_links<Loss>,
            RandomRanges{seconds(5), seconds(15), seconds(5), 1, 1, {{"share", "%", 5, 25}, any_way}}},
           {{.name = "thin",
             .doc = "Bandwidth limit: only so many bytes per second pass.",
-            .parameters = {per_second, to, direction},
+            .parameters = {per_second, to, direction, port},
             .requirements = {{Capability::kPacketDelay}},
             .why_no_findings = language::never_has_findings,
             .effects = {.on_links = true}},

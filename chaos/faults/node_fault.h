@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "chaos/faults/host_scope.h"
 #include "fixtures/platform/definition.h"
 #include "fixtures/platform/platform.h"
 #include "fixtures/platform/spec_parts.h"
@@ -17,8 +18,9 @@ class NodeFault : public Fault {
  public:
   NodeFault(ActionRequest request, Substrate& substrate) : request_(std::move(request)), substrate_(substrate) {}
   [[nodiscard]] std::string describe() const override {
-    return fmt::format("{} {}{}", request_.name, fmt::join(request_.targets, ", "),
-                       direction() == "both" ? "" : " (" + direction() + ")");
+    return fmt::format("{} {}{}{}", request_.name, fmt::join(request_.targets, ", "),
+                       direction() == "both" ? "" : " (" + direction() + ")",
+                       has_zone_scope(request_) ? kZoneSuffix : "");
   }
 
  protected:
@@ -55,5 +57,6 @@ MadeAction on_substrate(const ActionRequest& request, Platform& platform) {
 [[nodiscard]] std::vector<ActionDefinition> pod_faults();
 [[nodiscard]] std::vector<ActionDefinition> host_faults();
 [[nodiscard]] std::vector<ActionDefinition> host_link_faults();
+[[nodiscard]] std::vector<ActionDefinition> wipe_faults();
 
 }  // namespace chamber

@@ -125,29 +125,34 @@ class Cordon : public PodFault {
   using PodFault::PodFault;
 
   Result<void> apply() override {
-    host_ = CHAMBER_TRY(pods().host_of(request_.targets.front()));
-    if (host_.empty()) return fail(ErrorKind::kUnavailable, "{} is on no Kubernetes node", request_.targets.front());
-    CHAMBER_CHECK(hosts().cordon(host_, request_.time_to_live));
+    const std::vector<std::string> nodes =
+        has_zone_scope(request_) ? request_.targets : std::vector{request_.targets.front()};
+    scoped_ = CHAMBER_TRY(hosts_in_scope(substrate_, request_, nodes));
+    for (const std::string& host : cordoned()) CHAMBER_CHECK(hosts().cordon(host, request_.time_to_live));
     return ask();
   }
 
   Result<std::string> prove(const std::stop_token&) override {
-    if (!CHAMBER_TRY(hosts().is_cordoned(host_))) return fail(ErrorKind::kSystem, "{} takes pods", host_);
-    return fmt::format("Kubernetes says that {} takes no pods", host_);
+    if (cordoned().empty()) return fail(ErrorKind::kSystem, "no Kubernetes node was cordoned");
+    for (const std::string& host : cordoned()) {
+      if (!CHAMBER_TRY(hosts().is_cordoned(host))) return fail(ErrorKind::kSystem, "{} takes pods", host);
+    }
+    return fmt::format("{}Kubernetes says that {} {} no pods", scoped_.proof_prefix, fmt::join(cordoned(), " and "),
+                       cordoned().size() == 1 ? "takes" : "take");
   }
 
   Result<void> undo() override {
-    CHAMBER_CHECK(hosts().uncordon(host_));
+    for (const std::string& host : cordoned()) CHAMBER_CHECK(hosts().uncordon(host));
     return start_successors();
   }
 
  protected:
   Result<void> ask() override { return {}; }
-  [[nodiscard]] const std::string& host() const { return host_; }
+  [[nodiscard]] const std::vector<std::string>& cordoned() const { return scoped_.names; }
   [[nodiscard]] Hosts& hosts() const { return *substrate_.hosts(); }
 
  private:
-  std::string host_;
+  ScopedHosts scoped_;
 };
 
 class Drain final : public Cordon {
@@ -163,8 +168,10 @@ class Drain final : public Cordon {
         return fail(ErrorKind::kSystem, "{} was {}, and is {}", pod.node, pod.goes ? "evicted" : "refused to go",
                     same ? "still there" : "gone");
       }
-      if (pod.goes && uid && CHAMBER_TRY(pods().host_of(pod.node)) == host()) {
-        return fail(ErrorKind::kSystem, "{} is on {} again", pod.node, host());
+      if (pod.goes && uid) {
+        const std::string host = CHAMBER_TRY(pods().host_of(pod.node));
+        if (std::ranges::count(cordoned(), host) > 0)
+          return fail(ErrorKind::kSystem, "{} is on {} again", pod.node, host);
       }
       proof += fmt::format("; {} {}", pod.node, pod.goes ? "evicted" : "refused by its PodDisruptionBudget");
     }
@@ -207,10 +214,12 @@ class Drain final : public Cordon {
   }
 
   Result<void> ask() override {
-    for (const std::string& node : CHAMBER_TRY(hosts().nodes_on(host()))) {
-      CHAMBER_CHECK(take(node));
-      const std::string component = component_of(node);
-      if (!may_go_.contains(component)) may_go_[component] = CHAMBER_TRY(pods().may_go(node));
+    for (const std::string& host : cordoned()) {
+      for (const std::string& node : CHAMBER_TRY(hosts().nodes_on(host))) {
+        CHAMBER_CHECK(take(node));
+        const std::string component = component_of(node);
+        if (!may_go_.contains(component)) may_go_[component] = CHAMBER_TRY(pods().may_go(node));
+      }
     }
     for (Gone& pod : all()) pod.goes = CHAMBER_TRY(pods().evict(pod.node));
     for (const Gone& pod : all()) {
@@ -264,12 +273,14 @@ std::vector<ActionDefinition> pod_faults() {
            on_substrate<EvictPod, &Substrate::pods>},
           {{.name = "cordon",
             .doc = "Cordons the target's Kubernetes node, so that no pod is scheduled on it.",
+            .parameters = {host_scope()},
             .requirements = {{Capability::kPods}},
             .why_no_findings = language::never_has_findings},
            on_substrate<Cordon, &Substrate::pods, &Substrate::hosts>},
           {{.name = "drain",
             .doc = "Cordons the target's Kubernetes node and evicts its pods. An eviction that a PodDisruptionBudget "
                    "refuses is repeated until the fault ends.",
+            .parameters = {host_scope()},
             .requirements = {{Capability::kPods}, {Capability::kStablePodNames}},
             .stops_service = true,
             .effects = {.replaces_pod = true}},

@@ -53,7 +53,8 @@ FAMILIES = {
 }
 
 # These need releases that no package registry has. They have their own parts, which are not run without internet access.
-NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded", "defects/database-clock-set-back")
+NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded", "defects/database-clock-set-back",
+                  "defects/openbao-standby-stale-after-snapshot")
 
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
 KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
@@ -140,8 +141,9 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
             chosen = tuple(case for case in cases if case.scenario in share_of(names, share))
             yield Part(name, f"{len(chosen)} runs of the scenarios in {', '.join(families)}",
                        (*WITH_SERVERS, *COMPILED_SERVERS.get(f"{substrate}-{group}", ()), *cluster), chosen)
-    yield Part(f"{substrate}-downloads", "scenarios with releases of ZITADEL and MinIO, which need internet access",
-               (needs.INTERNET, *WITH_SERVERS, *cluster), tuple(case for case in cases if case.scenario in NEED_DOWNLOADS))
+    yield Part(f"{substrate}-downloads", "scenarios with releases of ZITADEL, MinIO and OpenBao, which need internet access",
+               (needs.INTERNET, *WITH_SERVERS, needs.servers("openbao"), *cluster),
+               tuple(case for case in cases if case.scenario in NEED_DOWNLOADS))
 
 
 def sample_part(minutes: float, seed: int, substrates: tuple[str, ...]) -> Part:

@@ -15,8 +15,12 @@ enum class Capability {
   kUpgrades,  // a node can switch to another version of its server
   kPowerLoss,
   kDiskFaults,
+  kDataVolumes,  // nodes have volumes that can be emptied
+  kNodeReplacement,
   kPacketDelay,  // packets can be held back, not only dropped
   kClientLinks,  // faults can hit the links between the load and the nodes
+  kLiveLogs,     // the nodes' logs can be followed as they are written
+  kApiLinks,     // faults can hit the link between a pod and the Kubernetes API
   kBackups,
   kHostPrograms,  // nodes can run any program of this machine, such as a team's own
   kPlatformFile,  // a team's platform file can bring a program that chamber has no build of

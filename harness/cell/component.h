@@ -85,6 +85,12 @@ class Component {
     return {};
   }
 
+  // Drops a dead node from the cluster's membership. The text says what the others then list, and is empty for a server
+  // without a membership.
+  virtual Result<std::string> remove_member(const std::string& /*node*/, const TaskContext& /*task*/) { return ""; }
+  // In place of recover() for a node that has lost its data. It may be cancelled at any step and called again.
+  virtual Result<void> rejoin(const std::string& node, const TaskContext& task) { return recover(node, task); }
+
   // Whether the node does its work now. It only observes. The text says what was seen, and is empty for a node that
   // cannot be asked. kInput and kHarness mean that chamber could not find out.
   virtual Result<std::string> examine(const std::string& /*node*/, Deadline /*deadline*/) { return ""; }

@@ -3,6 +3,7 @@
 // the run inconclusive. Targets come resolved. A fault is used by one thread.
 #pragma once
 
+#include <map>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -24,11 +25,15 @@ class Fault {
   virtual ~Fault() = default;
   // "kill vault-0"
   [[nodiscard]] virtual std::string describe() const = 0;
+  // Takes the harmless measurements of apply() ahead, so that it is fast. Either may be called without the other.
+  virtual Result<void> prepare() { return {}; }
   virtual Result<void> apply() = 0;
   // What was measured, in words. An error says what was measured instead.
   virtual Result<std::string> prove(const std::stop_token& stop) = 0;
   // Just before the undo of a proven fault. An error says that it has ended early, and withdraws the proof.
   virtual Result<void> verify_in_effect() { return {}; }
+  // What it has measured while it lasted, as subjects and details for the history. Asked just before undo().
+  [[nodiscard]] virtual std::map<std::string, std::string> notes() { return {}; }
   // Called once after apply() succeeded, also when the run was interrupted. Undoing what has ended by itself is no
   // error.
   virtual Result<void> undo() = 0;

@@ -62,6 +62,7 @@ struct ProcessSpec {
 enum class ApiUse {
   kProvesItself,   // its Vault Agent logs in with the token of its ServiceAccount, which is named as its component
   kReviewsTokens,  // asks whose token it was shown
+  kLabelsItself,   // writes its state into the labels of its pod
   kKeepsState,     // Patroni keeps its lock and its configuration there
   kControls,       // gets a token and a network path; its component grants the rights (fixtures/platform/controller.h)
 };

@@ -69,6 +69,7 @@ json to_json(const Stack& stack) {
           {"instances", instances},
           {"versions", json::object_t(stack.versions.begin(), stack.versions.end())},
           {"kubernetes_nodes", stack.kubernetes_nodes},
+          {"kubernetes_zones", stack.kubernetes_zones},
           {"loses_power", stack.loses_power},
           {"limits_memory", stack.limits_memory},
           {"upgrades", stack.upgrades},
@@ -84,6 +85,7 @@ Result<Stack> stack_from_json(const json& text) {
     for (const auto& [server, version] : text.at("versions").items())
       stack.versions[server] = version.get<std::string>();
     text.at("kubernetes_nodes").get_to(stack.kubernetes_nodes);
+    stack.kubernetes_zones = text.value("kubernetes_zones", 0);
     text.at("loses_power").get_to(stack.loses_power);
     text.at("limits_memory").get_to(stack.limits_memory);
     text.at("upgrades").get_to(stack.upgrades);

@@ -42,6 +42,7 @@ struct Stack {
   // Where nodes are pods: how many Kubernetes nodes these are spread over. With one it is the control-plane node; with
   // more there is one of those beside them, without pods.
   int kubernetes_nodes = 1;
+  int kubernetes_zones = 0;  // 0: each of them is a zone of its own
 
   // Components whose nodes get disks that can lose their power.
   std::set<std::string, std::less<>> loses_power = {};

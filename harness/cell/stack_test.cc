@@ -20,6 +20,7 @@ TEST(Stack, GoesThroughJsonWithoutLoss) {
   stack.limits_memory = {"vault"};
   stack.upgrades = {"vault@1.21.1"};
   stack.kubernetes_nodes = 3;
+  stack.kubernetes_zones = 2;
   const auto back = stack_from_json(to_json(stack));
   ASSERT_TRUE(back) << back.error().message();
   EXPECT_EQ(to_json(*back), to_json(stack));

@@ -72,6 +72,7 @@ class Substrate {
   [[nodiscard]] virtual Pods* pods() { return nullptr; }
   [[nodiscard]] virtual Fences* fences() { return nullptr; }
   [[nodiscard]] virtual Objects* objects() { return nullptr; }
+  [[nodiscard]] virtual ApiServer* api_server() { return nullptr; }
   // Nothing where nodes aren't pods.
   [[nodiscard]] virtual std::optional<PodApi> pod_api() const { return std::nullopt; }
 

@@ -16,10 +16,15 @@ const std::vector<SubstrateLimits>& substrates() {
   using enum Capability;
   constexpr const char* kNoBuild = "chamber has no build of it; use --on with a platform file that installs it";
   static const std::vector<SubstrateLimits> all{
-      {kLocal, {{kPods, "nodes are not pods there; use --on kind"}, {kPlatformFile, kNoBuild}}},
+      {kLocal,
+       {{kPods, "nodes are not pods there; use --on kind"},
+        {kApiLinks, "there is no Kubernetes API; use --on kind"},
+        {kPlatformFile, kNoBuild}}},
       {kKind,
        {{kPlatformFile, kNoBuild},
+        {kLiveLogs, "the logs of pods are not followed live; wait for a role or another fault, or use --on local"},
         {kClientLinks, "the load shares its address with the Kubernetes node, whose own packets would be affected too"},
+        {kNodeReplacement, "chamber replaces members only on local; `wipe` gives a pod an empty volume"},
         {kHostPrograms, "a pod runs an image, not a program of this machine; add `image` to the service's file"}}}};
   return all;
 }

@@ -10,6 +10,11 @@ namespace chamber {
 
 inline constexpr std::string_view kTargetSeparator = ", ";
 
+// The Kubernetes API as the other end of a link, in `to` and for Links.
+inline constexpr const char* kKubernetesApi = "kubernetes.api";
+// The fault that takes the API from everybody. It has no target.
+inline constexpr const char* kStopApi = "stop_api";
+
 // The members of a list, in the order in which they were written. A single target is a list of one.
 [[nodiscard]] inline std::vector<std::string> targets_in(std::string_view target) {
   std::vector<std::string> members;

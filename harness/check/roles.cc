@@ -22,11 +22,22 @@ std::string_view holder(const History& history, std::string_view role, Instant a
   return holder;
 }
 
-// The first after a moment to be seen with a role who is not `other_than`; null when nobody was.
+// Several nodes can hold a role, as two synchronous standbys do: "postgres-1, postgres-2".
+bool is_among_holders(std::string_view node, std::string_view holders) {
+  return fmt::format(", {},", holders).find(fmt::format(", {},", node)) != std::string::npos;
+}
+
+bool has_new_holder(std::string_view holders, std::string_view before) {
+  const std::size_t comma = holders.find(", ");
+  return !is_among_holders(holders.substr(0, comma), before) ||
+         (comma != std::string_view::npos && has_new_holder(holders.substr(comma + 2), before));
+}
+
+// The first after a moment to be seen with a role who is not in `other_than`; null when nobody was.
 const Event* next_holder(const History& history, std::string_view role, Instant at, std::string_view other_than) {
   const auto seen = std::find_if(history.events.begin(), history.events.end(), [&](const Event& event) {
     return event.kind == EventKind::kRoleChange && event.subject == role && event.at > at && !event.detail.empty() &&
-           event.detail != other_than;
+           has_new_holder(event.detail, other_than);
   });
   return seen == history.events.end() ? nullptr : &*seen;
 }
@@ -82,8 +93,9 @@ Instant failover_deadline(const FaultRecord& fault, const RolesChangedOptions& o
   const Event* const proof = fault.proof;
   const Event* const undo = fault.undo;
   const bool lasts = proof != nullptr && undo != nullptr && undo->at - proof->at >= std::chrono::seconds(1);
+  const bool ends_on_event = fault.index && std::ranges::count(options.ended_by_events, *fault.index) > 0;
   return std::min(options.within ? fault.from + *options.within : kNever,
-                  lasts && options.before_fault_ends ? fault.to : kNever);
+                  lasts && options.before_fault_ends && !ends_on_event ? fault.to : kNever);
 }
 
 Duration longest_of(const std::map<const Event*, Duration>& times) {
@@ -98,7 +110,10 @@ struct Failover {
   std::string_view before;
   const Event* change = nullptr;
 
-  [[nodiscard]] bool hits_holder() const { return std::ranges::count(fault->nodes, before) > 0; }
+  [[nodiscard]] bool hits_holder() const {
+    return std::ranges::any_of(fault->nodes,
+                               [this](const std::string& node) { return is_among_holders(node, before); });
+  }
 };
 
 // Where one of the faults before a change hit the role's holder, the others did not cause it and give it no more time.

@@ -30,6 +30,8 @@ struct RolesChangedOptions {
   bool before_fault_ends = true;        // a fault that lasts is a deadline, too
   std::uint64_t times = 1;              // how many failovers there must be
   Duration election = kUsualElection;   // a successor that leaves the role vacant for longer has not taken over
+  // By index in the plan. Their ends set no deadline: the event may come before a poll can show the new holder.
+  std::vector<std::size_t> ended_by_events = {};
 };
 
 // A failover is another node taking the role after a fault started, and before the deadlines in the options. If nobody

@@ -20,8 +20,9 @@ constexpr std::array<std::string_view, 11> kClassNames = {
 
 // The kind of every other check is its first word.
 constexpr auto kKindsOfSeveralWords = std::to_array<std::string_view>(
-    {"clock steady", "enough operations", "faults injected", "faults proved", "harness in time", "history complete",
-     "independent reads", "left as found", "no other alert", "no split brain", "nodes recovered", "service restored"});
+    {"clock steady", "enough operations", "events seen", "faults injected", "faults proved", "harness in time",
+     "history complete", "independent reads", "left as found", "no other alert", "no server crashed", "no split brain",
+     "nodes recovered", "replicas agree", "service restored"});
 
 // A member that is left out while it is empty, zero or false.
 template <typename T, typename M>

@@ -164,6 +164,7 @@ void add_chaos_commands(CLI::App& app, Arguments& a) {
       ->capture_default_str();
   chaos->add_option("--set", a.chaos.overrides, "Override one value of the stack, load or checks")
       ->type_name("PATH=VALUE");
+  chaos->add_flag("--api-faults", a.chaos.api_faults, "Also choose faults of the Kubernetes API");
   chaos
       ->add_option("--shrink-for", a.chaos.shrink_for,
                    "After a failure, search this long for a smaller schedule that also fails")
@@ -352,7 +353,7 @@ void add_commands(CLI::App& app, Arguments& a) {
   get->add_flag("--dry-run", a.servers_get.dry_run, "Only print the names of the servers");
   CLI::App* const list =
       app.add_subcommand("list", "List the scenarios, or the workloads, faults and checks that they can use");
-  list->add_option("kind", a.list.kind, "scenarios, workloads, faults, checks, targets, components, budgets")
+  list->add_option("kind", a.list.kind, "scenarios, workloads, faults, events, checks, targets, components, budgets")
       ->type_name("KIND")
       ->capture_default_str();
   list->add_option("--component", a.list.component, "Only scenarios that load this component or inject a fault into it")

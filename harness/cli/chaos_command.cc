@@ -117,6 +117,7 @@ std::string command_line(const ChaosOptions& options, std::uint64_t seed) {
   std::string text =
       fmt::format("chamber chaos --for {} --seed {} --profile {}", options.length, seed, options.profile);
   if (!options.base.empty()) text += " --like " + options.base;
+  if (options.api_faults) text += " --api-faults";
   if (options.on != kLocal) text += " --on " + shell_word(options.on);
   return text + set_arguments(options.overrides);
 }
@@ -223,6 +224,7 @@ Result<int> chaos(const ChaosOptions& options) {
                            .on = target.substrate().name,
                            .overrides = options.overrides};
   if (!options.base.empty()) request.base = options.base;
+  request.api_faults = options.api_faults;
   Duration shrink_for = CHAMBER_TRY(duration_from(options.shrink_for, "--shrink-for"));
   if (target.is_attached()) {
     CHAMBER_CHECK(require_some_fault(*CHAMBER_TRY(target.attached())));

@@ -38,6 +38,7 @@ struct ChaosOptions {
   std::string shrink_for = "10m";      // after a fail; 0s: not at all
   std::filesystem::path out;
   bool plan_only = false;
+  bool api_faults = false;
 };
 int chaos_command(const ChaosOptions& options);
 

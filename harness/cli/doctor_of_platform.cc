@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <span>
 
+#include "fixtures/kubernetes/discovery/finding.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -77,12 +78,28 @@ std::vector<Clue> found_in(const TeamPlatform& platform) {
   return found;
 }
 
+// Empty when chamber knows of no dependence.
+std::string without_api(const FoundComponent& component) {
+  if (component.is_controller) return "stops working, because it acts on Kubernetes objects; what it has created stays";
+  return component.trait(kubernetes::kWithoutApiTrait);
+}
+
+void print_without_api(const TeamPlatform& platform) {
+  std::string lines;
+  for (const FoundComponent& one : platform.components) {
+    if (const std::string text = without_api(one); !text.empty())
+      lines += fmt::format("\n  {} {} ({})", one.component, text, one.selector);
+  }
+  if (!lines.empty()) std::puts(("\nwithout the Kubernetes API:" + lines).c_str());
+}
+
 void print_diagnosis_json(const TeamPlatform& platform, const Prospects& prospects, const json& errors) {
   json components = json::array();
   for (const FoundComponent& one : platform.components) {
     components.push_back({{"component", one.component},
                           {"made_by", one.made_by},
                           {"nodes", one.pods.size()},
+                          {"without_api", without_api(one)},
                           {"testable", one.replaces_ours}});
   }
   json recommended = json::array();
@@ -160,6 +177,7 @@ void print_diagnosis(const TeamPlatform& platform, const Prospects& prospects, b
                           component.why_slower)
                   .c_str());
   }
+  print_without_api(platform);
   std::puts("");
   // On a running platform the owner must see which scenario each safety rule refuses.
   print_not_run(prospects, verbose || prospects.is_attached);

@@ -40,6 +40,7 @@ Result<std::vector<json>> objects_of(const Stack& stack) {
     return kind::entry_point_of(*docker, image);
   };
   manifests.kubernetes_nodes = kind::pod_hosts("cell", stack.kubernetes_nodes);
+  manifests.has_zones = stack.kubernetes_zones > 0;
   manifests.volume_folder = [&](const NodeSpec& node, const VolumeSpec& volume) {
     return kubernetes::volume_folder(node, volume, manifests.kubernetes_nodes.size()).string();
   };

@@ -48,6 +48,7 @@ enum class ParameterType {
   kTarget,      // std::string, a target's name ("vault.standby") or a node's ("vault-0")
   kMap,         // std::string: a map of any depth, as JSON text
   kBudget,      // Budget: a duration or the name of a budget
+  kPort,        // std::string: the number or the name of a port
 };
 
 inline constexpr std::size_t kMostMapBytes = 64 << 10;  // of a kMap as JSON text

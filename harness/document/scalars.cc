@@ -69,6 +69,13 @@ Shape<std::string> text(std::size_t most_bytes) {
       "a text", schema, [most_bytes](const Node& node) { return short_text(node, most_bytes); }, write_text);
 }
 
+Shape<std::string> port_text() {
+  constexpr std::size_t kMostBytes = 64;
+  const Json schema = {{"type", {"string", "integer"}}, {"maxLength", kMostBytes}, {"examples", {"8008"}}};
+  return scalar<std::string>(
+      "a port", schema, [](const Node& node) { return short_text(node, kMostBytes); }, write_text);
+}
+
 Shape<std::string> version_text() {
   constexpr std::size_t kMostBytes = 64;
   const Json schema = {{"type", {"string", "number"}}, {"maxLength", kMostBytes}, {"examples", {"1.21.0"}}};

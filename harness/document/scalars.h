@@ -38,6 +38,8 @@ struct Bounds {
 [[nodiscard]] Shape<std::string> text(std::size_t most_bytes = 1000);
 // Text that YAML alone would take for a number (`1.20`) keeps its spelling: versions.
 [[nodiscard]] Shape<std::string> version_text();
+// A number or a name.
+[[nodiscard]] Shape<std::string> port_text();
 // Lower-case letters, digits and `-`, beginning with a letter, at most 63: names of files, nodes, DNS labels.
 [[nodiscard]] Shape<std::string> label(std::string what);
 // true or false, as YAML 1.2 has them.

@@ -93,6 +93,7 @@ RunRecord record_of(const ArtifactRequest& request) {
   record.duration_s = seconds(request.outcome.load_length);
   record.command = request.command;
   record.broken_on_purpose = plan.is_broken;
+  record.placement = request.placement;
   record.host = host();
   for (const EngineInfo& engine : request.platform.engines()) {
     record.engines.push_back({engine.component, engine.engine, engine.version, engine.source, engine.nodes});
@@ -211,6 +212,20 @@ Result<std::vector<RunRecord::KnownDefect>> known_defects_of(const language::Pla
     defects.push_back(CHAMBER_TRY(with_version_that_ran(std::move(defect), engines)));
   }
   return defects;
+}
+
+Result<std::vector<RunRecord::Place>> placement_of(Platform& platform) {
+  std::vector<RunRecord::Place> places;
+  Hosts* const hosts = platform.substrate().hosts();
+  if (hosts == nullptr || platform.stack().kubernetes_nodes < 2) return places;
+  const std::vector<std::string> names = CHAMBER_TRY(hosts->all());
+  for (const std::string& host : names) {
+    const HostPlace place = CHAMBER_TRY(hosts->place_of(host));
+    std::vector<std::string> nodes = CHAMBER_TRY(hosts->nodes_on(host));
+    if (place.is_control_plane && nodes.empty()) continue;
+    places.push_back({host, platform.stack().kubernetes_zones > 0 ? place.zone : "", std::move(nodes)});
+  }
+  return places;
 }
 
 Result<void> write_artifacts(const ArtifactRequest& request) {

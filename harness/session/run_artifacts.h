@@ -21,7 +21,11 @@ struct ArtifactRequest {
   const language::Plan& plan;
   const RunOutcome& outcome;
   Platform& platform;
+  std::vector<RunRecord::Place> placement = {};
 };
+
+// Where the pods are now. Empty with fewer than two Kubernetes nodes.
+[[nodiscard]] Result<std::vector<RunRecord::Place>> placement_of(Platform& platform);
 
 // The check that is made of the artifacts and the live cell, and so can't be made again from a history.
 inline constexpr const char* kNoSecretLeaked = "no_secret_leaked";

@@ -6,6 +6,7 @@
 #include "reports/answer/diagnosis.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/answer/zones.h"
 #include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
 
@@ -97,6 +98,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Overload", report.overload);
   add("Installation", installation_sentences(report.record));
   add("Test", test);
+  add("Zones", zone_sentences(report.record));
   add("Coverage", report.risks);
   add("Downtime", downtime_sentences(report));
   add("Data", data_sentences(report.verdict));

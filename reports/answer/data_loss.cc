@@ -76,7 +76,29 @@ LossAdvice durability_advice(const PlanValues& plan, const LossTriggers& trigger
             fmt::format("Set {} to {} and run again.", unsafe.path, unsafe.safe),
             {fmt::format("{}={}", unsafe.path, unsafe.safe)}};
   }
+  // With one standby, the operator has no wrong one to promote.
+  if (triggers.failover && plan.at("stack.postgres.manager") == "cloudnative-pg" &&
+      plan.at("stack.postgres.failover_quorum") == "false" && plan.at("stack.postgres.nodes") != "2" &&
+      plan.at("stack.postgres.replication") == "strict") {
+    return {
+        "stack.postgres.failover_quorum is false, so CloudNativePG can promote a standby that lacks commits which "
+        "another standby confirmed.",
+        "Set stack.postgres.failover_quorum to true and run again. Writes then stay down until enough standbys are "
+        "back.",
+        {"stack.postgres.failover_quorum=true"}};
+  }
   return {};
+}
+
+// The first warning about a team's manifests that says how a failover loses this workload's data.
+std::string failover_warning(const RunRecord& record, const std::string& workload) {
+  if (!record.platform) return "";
+  for (const RunRecord::Platform::Fact& warning : record.platform->remarks) {
+    if (warning.affects.ends_with(" data loss") && can_affect(warning.affects, workload) &&
+        warning.text.find("failover") != std::string::npos)
+      return as_sentence(fmt::format("Start with the warning about {}: {}", warning.seen_in, warning.text));
+  }
+  return "";
 }
 
 }  // namespace
@@ -111,7 +133,9 @@ std::string other_clients_warning(const Report& report, const Symptom& loss) {
 
 LossAdvice loss_advice(const Report& report, const Symptom& loss) {
   const LossTriggers triggers = triggers_of(report, loss);
-  if (!report.record.platform || report.record.platform->file.empty()) {
+  // A built-in operator is recorded as a platform, but it follows the stack's settings.
+  const std::string file = report.record.platform ? report.record.platform->file : "";
+  if (file.empty() || file == "the built-in " + report.plan.at("stack.postgres.manager")) {
     LossAdvice advice = durability_advice(report.plan, triggers);
     if (!advice.cause.empty() && can_affect(advice.overrides.front(), subject_of_check(*loss.check))) return advice;
   }
@@ -120,8 +144,9 @@ LossAdvice loss_advice(const Report& report, const Symptom& loss) {
             "Check the fsync settings, and anything that buffers writes."};
   }
   if (triggers.failover) {
+    const std::string warning = failover_warning(report.record, subject_of_check(*loss.check));
     return {"A write is acknowledged before it is on the node that takes over.",
-            "Check the replication settings, and anything that buffers writes."};
+            warning.empty() ? "Check the replication settings, and anything that buffers writes." : warning};
   }
   if (triggers.crash) {
     return {"A write is acknowledged while it is only in the memory of a process.",

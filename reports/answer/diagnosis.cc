@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/check/events/event_notes.h"
 #include "harness/document/quantity.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/answer/zones.h"
 #include "reports/evidence/cycle_risk.h"
 #include "reports/evidence/outage_spans.h"
 #include "reports/evidence/run_notes.h"
@@ -101,6 +103,8 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   const OutageSpan* const outage =
       is_check_of_kind(*symptom.check, "outage") ? deciding_outage(report, symptom) : nullptr;
   if (outage == nullptr) return {symptom.text, symptom.cause, symptom.next};
+  const std::string zone = lost_zone_cause(report, subject_of_check(*symptom.check), outage->start_s, outage->end_s);
+  if (!zone.empty()) return {symptom.text, zone, kSpreadAdvice};
   const OutageAdvice advice = outage_advice(report, *outage);
   RunDiagnosis diagnosis{symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
   add_sentence(diagnosis.next, shortfall_sentence(*leading_workload(report), *symptom.check, *outage, advice));
@@ -129,6 +133,13 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
         fmt::format("Read the evidence of \"{}\", then the server logs of that time.", gravest.check->check);
   }
   if (const std::string defect = known_defect_of(report); !defect.empty()) {
+    // This advice is about the defect itself, and has the evidence and the setting that avoids it.
+    const OutageSpan* const outage =
+        is_check_of_kind(*gravest.check, "outage") ? deciding_outage(report, gravest) : nullptr;
+    if (outage != nullptr && outage_advice(report, *outage).lacked_api) {
+      add_sentence(diagnosis.cause, as_sentence("A known defect of the server: " + defect));
+      return diagnosis;
+    }
     return {gravest.text, as_sentence("A known defect of the server: " + defect),
             "Use a version without the defect, or waive it in the release gate."};
   }
@@ -172,6 +183,11 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
   }
   if (undecided_check(verdict, Undecided::kClockJumped) != nullptr) {
     return {"The machine's clock jumped, so the recorded times are unreliable.", "", "Run again.", again};
+  }
+  if (const auto events = std::ranges::find(verdict.results, kEventsSeenCheck, &CheckResult::check);
+      events != verdict.results.end() && events->undecided == Undecided::kFaultNotProven) {
+    return {as_sentence("A fault missed its event: " + events->summary), "",
+            "Check that the scenario causes the event during the wait, and run again.", again};
   }
   if (undecided_check(verdict, Undecided::kMachineBusy) != nullptr) {
     return diagnose_overload(report, "The cell needs more CPU than it got",

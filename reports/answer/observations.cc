@@ -69,6 +69,20 @@ std::string failover_sentences(const Timeline& timeline) {
   return text;
 }
 
+// The timeline itself lasts until the nodes have recovered from the last fault.
+double load_length_s(const Timeline& timeline) {
+  double from_s = timeline.until_s;
+  double until_s = timeline.from_s;
+  for (const WorkloadTimeline& workload : timeline.workloads) {
+    if (workload.operations() == 0) continue;
+    // The last request starts one interval before the end.
+    const double interval_s = (workload.until_s - workload.first_s) / static_cast<double>(workload.operations());
+    from_s = std::min(from_s, workload.first_s);
+    until_s = std::max(until_s, std::min(workload.until_s + interval_s, timeline.until_s));
+  }
+  return std::max(0.0, until_s - from_s);
+}
+
 // Many requests can succeed during an outage of some keys, clients or kinds of operation.
 std::string extent_of_outage(const OutageSpan& outage) {
   const std::uint64_t ok = outage.succeeded;
@@ -132,7 +146,7 @@ std::string test_sentences(const Timeline& timeline) {
     text = fmt::format("chamber sent {}{} to {} in {}.", plural(requests, "request"),
                        probes == 0 ? "" : " and " + plural(probes, "probe"),
                        names.size() > kMostNamed ? plural(names.size(), "workload") : spoken_list(names),
-                       seconds_text(timeline.until_s - timeline.from_s));
+                       seconds_text(load_length_s(timeline)));
   }
   add_sentence(text, as_sentence("It " + faults_clause(timeline)));
   add_sentence(text, failover_sentences(timeline));

@@ -7,6 +7,8 @@
 
 #include "harness/base/utf8.h"
 #include "harness/check/linearizability/linearizable.h"
+#include "harness/check/recovery/no_crash.h"
+#include "harness/check/replicas/replicas_agree.h"
 #include "reports/format/figures.h"
 #include "reports/run/needs_person.h"
 
@@ -54,6 +56,11 @@ const Wording* wording_of(const CheckResult& check) {
        kCachedCredential},
       {"tokens_valid", K::kWrongData, "{0} refused valid tokens or accepted revoked ones: {1}", kCachedCredential},
       {"audit_complete", K::kWrongData, "The audit log does not match the requests: {1}"},
+      {kReplicasAgree, K::kStale, "The nodes of {0} disagree: {1}",
+       "A node missed a change, or still serves what it had cached before, and its health check does not notice.",
+       "Read how that node caught up in its log. Until this is fixed, do not send reads to it."},
+      {kNoServerCrashed, K::kUnhealthy, "A server crashed on {1}", "",
+       "Read that node's log at the time in the evidence, and report a stack trace to the server's maintainers."},
       {"no split brain", K::kUnsafe, "Two primaries accepted writes at the same time",
        "The old primary was not demoted or fenced before the promotion.", "Check its Patroni log and its watchdog."},
       {"no_secret_leaked", K::kUnsafe, "A secret appeared in a log, a file or a command line", "",
@@ -79,6 +86,9 @@ const Wording* wording_of(const CheckResult& check) {
       {"nodes recovered", K::kUnhealthy, "Not every node recovered: {1}", "",
        "Read the log of the node in the evidence."},
       {"alerted", K::kOther, "The alerts did not match the faults: {1}", "", "Check the alert rules in the evidence."},
+      {"replication_lag", K::kOther, "A replica of {0} fell too far behind: {1}",
+       "The replica received or applied the log more slowly than the leader wrote it.",
+       "Compare the report's lag chart with the faults, and read that replica's log."},
       {"disk_use", K::kOther, "{0} used too much disk space: {1}"},
   });
   const auto* const found =
@@ -226,7 +236,7 @@ bool is_check_of_kind(const CheckResult& check, std::string_view kind) {
 
 bool is_check_of_data(const CheckResult& check) {
   const Wording* const wording = wording_of(check);
-  return wording != nullptr && wording->kind <= ViolationClass::kWrongData;
+  return wording != nullptr && wording->kind <= ViolationClass::kWrongData && wording->check != kReplicasAgree;
 }
 
 std::string subject_of_check(const CheckResult& check) {

@@ -285,3 +285,32 @@ function drawLatency(panel) {
   }
   cursorLine(panel, bottom);
 }
+
+// ---- Replication lag: a line for each replica
+
+function replicaClass(index) {
+  return `replica replica-${index % 5}`;
+}
+
+function drawLag(panel) {
+  const { nodes, limit } = panel.lag;
+  panel.svg.replaceChildren();
+  panel.top = 6;
+  const bottom = panel.height - 22;
+  const shown = (node) => [...node.at.keys()].filter((index) => visible(node.at[index], node.at[index]));
+  const most = Math.max(limit ?? 1000, ...nodes.flatMap((node) => shown(node).map((index) => node.lag[index] ?? 0))) * 1.06;
+  const y = (ms) => bottom - (ms / most) * (bottom - panel.top);
+  const across = (kind, ms) => shape("line", { class: kind, x1: gutter.left, x2: panel.width - gutter.right, y1: y(ms), y2: y(ms) });
+  bands(panel, bottom);
+  for (const tick of ticks(0, most, niceStep(most, 4))) {
+    panel.svg.append(across("grid", tick));
+    panel.svg.append(shape("text", { class: "tick", x: gutter.left - 8, y: y(tick) + 4, "text-anchor": "end" }, tick === 0 ? "0" : latencyText(tick)));
+  }
+  timeAxis(panel, bottom, true);
+  if (limit !== null) panel.svg.append(across("line lag-limit", limit));
+  nodes.forEach((node, number) => {
+    const path = linePath(panel, node.lag, shown(node), (index) => node.at[index], y);
+    if (path) panel.svg.append(shape("path", { class: `line ${replicaClass(number)}`, d: path }));
+  });
+  cursorLine(panel, bottom);
+}

@@ -161,6 +161,14 @@ function addWorkload(place) {
   place.append(figuresTable(workload));
 }
 
+function addLag(place) {
+  const lag = data.lags[Number(place.dataset.lag)];
+  const keys = lag.nodes.map((node, index) => [replicaClass(index), node.name]);
+  if (lag.limit !== null) keys.push(["lag-limit", "limit"]);
+  place.append(element("div", { class: "chart-head" }, element("h4", {}, "Time behind the leader"), legend(keys)));
+  addPanel(place, { lag, height: 170, draw: drawLag }, `Replication lag of ${lag.name} over time. The check lists each node's maximum.`);
+}
+
 // The charts at the start of a failed report. They keep their period: no zoom, no cursor.
 function addFailureCharts(place, lanes) {
   const workload = data.workloads[Number(place.dataset.index)];
@@ -246,6 +254,7 @@ function start() {
     panel.svg.classList.add("lanes");
   }
   for (const place of document.querySelectorAll("[data-workload]")) addWorkload(place);
+  for (const place of document.querySelectorAll("[data-lag]")) addLag(place);
   const overviewPlace = document.getElementById("overview");
   if (overviewPlace) addOverview(overviewPlace, lanes);
   const failurePlace = document.getElementById("failure-chart");

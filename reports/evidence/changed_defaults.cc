@@ -6,8 +6,8 @@
 #include <set>
 #include <sstream>
 
+#include "fixtures/platform/component_file.h"
 #include "harness/base/log.h"
-#include "reports/evidence/component_file.h"
 
 namespace chamber {
 namespace {

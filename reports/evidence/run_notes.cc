@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "fixtures/platform/component_file.h"
 #include "harness/base/log.h"
-#include "reports/evidence/component_file.h"
 #include "reports/run/known_defects.h"
 
 namespace chamber {

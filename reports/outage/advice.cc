@@ -45,7 +45,8 @@ OutageAdvice outage_advice(const Report& report, const OutageSpan& outage) {
   const OutagePart& longest = *std::ranges::max_element(
       outage.parts, {}, [&](const OutagePart& part) { return std::pair(sums_s.at(part.phase), part.length_s()); });
 
-  OutageAdvice advice{"", longest.next, longest.overrides, longest.setting, timer_share_left(longest)};
+  OutageAdvice advice{
+      "", longest.next, longest.overrides, longest.setting, timer_share_left(longest), longest.lacked_api};
   const std::string length = seconds_text(longest.length_s());
   if (longest.phase == OutagePhase::kUnattributed) {
     if (longest.warnings.empty() && report.timeline.faults.empty()) return {};

@@ -16,6 +16,7 @@ struct OutageAdvice {
   std::vector<std::string> overrides;  // for --set, such as "stack.postgres.ttl=20s"; they are valid together
   std::string setting = {};            // that they change
   double share_left = 0;               // a timer's new value divided by its old one; 0 if unknown
+  bool lacked_api = false;             // of the longest part
 };
 
 [[nodiscard]] OutageAdvice outage_advice(const Report& report, const OutageSpan& outage);

@@ -103,6 +103,8 @@ class TermExplainer {
   void find_faults_of_holder() {
     for (const Fault& fault : run_.faults) {
       if (fault.start_s < term_.from_s || fault.start_s >= until_s_) continue;
+      // If the successor lacked the API too, it was an outage of the dependency.
+      if (fault.only_api && (successor_.empty() || fault.targets(successor_))) continue;
       const std::vector<std::string> holders =
           steps_.logged_by_holder ? std::vector{term_.holder} : role_holders_at(run_, steps_.role, fault.start_s);
       if (std::ranges::none_of(holders, [&](const std::string& node) { return fault.targets(node); })) continue;
@@ -219,7 +221,8 @@ class TermExplainer {
     const double back_s = back ? back->at_s : until_s_;
     Milestone sign = logged_milestones(run_, steps_.dependency_lost, lost.node, lost.at_s, back_s).back();
     for (const Fault& fault : run_.faults) {
-      if (fault.targets_component(steps_.dependency) && fault.overlaps(sign.at_s, sign.at_s))
+      const bool is_of_api = fault.takes_api_from(lost.node) && fault.undo_s <= until_s_;
+      if ((is_of_api || fault.targets_component(steps_.dependency)) && fault.overlaps(sign.at_s, sign.at_s))
         sign = fault_undone(fault);
     }
     if (!back) return sign;
@@ -249,10 +252,14 @@ class TermExplainer {
       covered_s = until.at_s;
       OutageExplanation& made = add(Rank::kDependency, OutagePhase::kDependency, lost, until);
       made.node = lost.node;
-      made.part.evidence += fmt::format("; {} could not use {}", lost.node, steps_.dependency_name);
+      const bool lacked_api = std::ranges::any_of(run_.faults, [&](const Fault& fault) {
+        return fault.takes_api_from(lost.node) && fault.overlaps(lost.at_s, lost.at_s);
+      });
+      made.part.evidence +=
+          fmt::format("; {} could not use {}", lost.node, lacked_api ? "the Kubernetes API" : steps_.dependency_name);
       // The remedy works only while all members answer.
       const bool are_members_well = std::ranges::none_of(run_.faults, [&](const Fault& fault) {
-        return fault.targets_component(component_) && fault.overlaps(vacant_s_, until.at_s);
+        return !fault.only_api && fault.targets_component(component_) && fault.overlaps(vacant_s_, until.at_s);
       });
       if (demoted) made.part.evidence += fmt::format(", and {} demoted itself", term_.holder);
       if (demoted && are_members_well) made.blame(run_.settings.at(steps_.demoted.setting));

@@ -7,6 +7,7 @@
 
 #include "reports/format/figures.h"
 #include "reports/outage/aftermath.h"
+#include "reports/outage/api_waits.h"
 #include "reports/outage/warnings.h"
 
 namespace chamber {
@@ -98,6 +99,7 @@ struct OutageSplitter::Run {
   explicit Run(RunEvidence loaded) : evidence(std::move(loaded)) {
     for (const language::ResolvedComponent& component : evidence.plan.stack.components) {
       std::vector<OutageExplanation>& all = explanations[component.name];
+      all = explain_api_waits(evidence, component.name);
       for (const FailoverSteps& steps : evidence.failovers.at(component.name)) {
         std::vector<OutageExplanation> of_role;
         terms[steps.role] = terms_of_role(evidence, steps);
@@ -136,6 +138,11 @@ struct OutageSplitter::Run {
     std::ranges::stable_partition(
         found, [](const OutageExplanation& one) { return one.rank == OutageExplanation::Rank::kTooFewNodes; });
     std::ranges::move(afterwards, std::back_inserter(found));
+    for (const std::string& component : outage.components) {
+      for (const OutageExplanation& one : explain_api_faults(evidence, component)) {
+        if (explains_outage(evidence, one.part, outage, true)) found.push_back(one);
+      }
+    }
     return found;
   }
 

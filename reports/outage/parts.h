@@ -40,6 +40,7 @@ struct OutagePart {
   std::vector<std::string> warnings = {};  // 'vault-0 logged "…"', the most telling first; only without a setting
   std::string next = {};                   // see OutageAdvice
   std::vector<std::string> overrides = {};
+  bool lacked_api = false;  // a known effect of a Kubernetes API outage: api_waits.h
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };

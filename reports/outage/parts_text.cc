@@ -28,7 +28,8 @@ constexpr std::array<OutagePhaseName, 11> kOutagePhases{{
     {OutagePhase::kClient, "client", "client recovery", "Until the client or the dependent service recovered."},
     {OutagePhase::kShutdown, "shutdown", "shutdown", "The old leader stopped."},
     {OutagePhase::kSetup, "setup", "new leader's set-up", "From its election until the new leader served."},
-    {OutagePhase::kDependency, "dependency", "waiting for a dependency", "The server could not reach its DCS."},
+    {OutagePhase::kDependency, "dependency", "waiting for a dependency",
+     "The server could not reach its DCS or the Kubernetes API."},
     {OutagePhase::kUnattributed, "unattributed", "unattributed", "Nothing that was recorded explains it."},
 }};
 

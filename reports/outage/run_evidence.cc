@@ -1,15 +1,19 @@
 #include "reports/outage/run_evidence.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
 
+#include "chaos/faults/api_faults.h"
 #include "fixtures/registry/services.h"
+#include "harness/cell/target_list.h"
 #include "harness/check/windows.h"
 #include "reports/run/report.h"
 #include "reports/run/server_logs.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -27,10 +31,24 @@ std::vector<std::string> names_in_event(std::string text) {
 bool is_partial_fault(const FaultRecord& fault, const language::Plan& plan) {
   const auto is_partial = [&](const language::FaultEntry& entry) {
     return *entry.kind == fault.kind &&
-           (entry.parameters.find("to") != nullptr || entry.parameters.find("program") != nullptr);
+           (entry.parameters.find("to") != nullptr || entry.parameters.find("port") != nullptr ||
+            entry.parameters.find("program") != nullptr);
   };
   if (fault.index && *fault.index < plan.faults.size()) return is_partial(plan.faults[*fault.index]);
   return std::ranges::any_of(plan.faults, is_partial);
+}
+
+void add_api_evidence(const History& history, const FaultRecord& fault, const language::Plan& plan,
+                      RunEvidence::Fault& made) {
+  if (fault.proof == nullptr || !fault.index || *fault.index >= plan.faults.size()) return;
+  const std::string to = language::text_of(plan.faults[*fault.index].parameters, "to");
+  made.only_api = fault.kind == kStopApi || to == kKubernetesApi;
+  made.hits_api = made.only_api || std::ranges::count(targets_in(to), kKubernetesApi) > 0;
+  if (!made.hits_api) return;
+  for (const Event& note : history.events) {
+    if (note.at == fault.removal() && note.subject.starts_with(kApiPacketsNote))
+      made.api_packets[note.subject.substr(kApiPacketsNote.size())] = std::strtoull(note.detail.c_str(), nullptr, 10);
+  }
 }
 
 void add_roles_and_faults(const History& history, RunEvidence& run) {
@@ -50,6 +68,7 @@ void add_roles_and_faults(const History& history, RunEvidence& run) {
       made.effects = spec->effects;
       made.moves_role = spec->moves_role;
     }
+    add_api_evidence(history, fault, run.plan, made);
     run.faults.push_back(std::move(made));
   }
 }
@@ -61,6 +80,13 @@ std::vector<std::string> texts_of_steps(const RunEvidence& run) {
     for (const FailoverSteps& steps : all) {
       for (const std::string& text : steps.texts())
         found.insert(text.substr(0, std::min(text.find("NEW"), text.find("OLD"))));
+    }
+  }
+  for (const auto& [component, all] : run.api_symptoms) {
+    for (const ApiSymptom& symptom : all) {
+      for (const LogTexts* texts : {&symptom.from, &symptom.until, &symptom.needs}) {
+        for (const std::string& text : *texts) found.insert(text.substr(0, text.find("OLD")));
+      }
     }
   }
   return {found.begin(), found.end()};
@@ -156,20 +182,22 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   const auto saved = nlohmann::json::parse(std::ifstream(folder / kRunFile), nullptr, false);
   if (!saved.is_object()) return fail(ErrorKind::kInput, "{} cannot be read", kRunFile);
   const RunRecord record = CHAMBER_TRY(run_record_from_json(saved));
-  const bool is_built_in = !record.platform && record.substrate != "attached";
+  add_roles_and_faults(history, run);
+  run.is_built_in = !record.platform && record.substrate != "attached";
   const std::map<std::string, double> budgets_s = saved_budget_values(folder);
   for (const language::ResolvedComponent& component : run.plan.stack.components) {
     const auto engine = std::ranges::find(record.engines, component.name, &RunRecord::Engine::component);
-    run.failovers[component.name] =
-        CHAMBER_TRY(failover_steps_of(component.name, engine == record.engines.end() ? "" : engine->source));
+    const std::string source = engine == record.engines.end() ? "" : engine->source;
+    run.failovers[component.name] = CHAMBER_TRY(failover_steps_of(component.name, source));
+    if (std::ranges::any_of(run.faults, &RunEvidence::Fault::hits_api))
+      run.api_symptoms[component.name] = CHAMBER_TRY(api_symptoms_of(component.name, source));
     for (const FailoverSteps& steps : run.failovers.at(component.name)) {
       for (const GovernedStep* step : steps.governed_steps()) {
         run.settings[step->setting] =
-            is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);
+            run.is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);
       }
     }
   }
-  add_roles_and_faults(history, run);
 
   const double until_s = seconds(history.complete_until - history.origin);
   add_log_lines(find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run)), run);

@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "fixtures/platform/failover/failover_steps.h"
 #include "harness/history/history.h"
-#include "reports/outage/failover_steps.h"
+#include "reports/outage/api_symptoms.h"
 #include "reports/outage/step_setting.h"
 #include "reports/run/server_logs.h"
 #include "scenarios/language/plan.h"
@@ -29,7 +30,16 @@ struct RunEvidence {
     bool takes_away = false;  // its nodes serve nobody while it lasts
     language::FaultEffects effects = {};
     std::string moves_role = {};
+    bool hits_api = false;  // the links of its nodes to the Kubernetes API; without nodes, everybody's
+    bool only_api = false;  // and no other links
+    std::map<std::string, std::uint64_t> api_packets = {};  // that it dropped, for the nodes where they were counted
 
+    [[nodiscard]] bool takes_api_from(const std::string& node) const {
+      return hits_api && (nodes.empty() || targets(node));
+    }
+    [[nodiscard]] bool takes_api_from_component(const std::string& component) const {
+      return hits_api && (nodes.empty() || targets_component(component));
+    }
     [[nodiscard]] bool targets(const std::string& node) const;
     [[nodiscard]] bool targets_component(const std::string& component) const;
     [[nodiscard]] bool overlaps(double from_s, double until_s) const { return start_s < until_s && undo_s > from_s; }
@@ -45,6 +55,8 @@ struct RunEvidence {
   };
 
   language::Plan plan;
+  bool is_built_in = true;                                      // chamber configured the servers
+  std::map<std::string, std::vector<ApiSymptom>> api_symptoms;  // by component; only in a run with a fault of the API
   std::map<std::string, std::vector<FailoverSteps>> failovers;  // for each component of the stack
   std::map<std::string, StepSetting> settings;                  // by GovernedStep::setting
   std::vector<Fault> faults;                                    // by start

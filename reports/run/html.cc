@@ -169,6 +169,7 @@ std::string render_html(const Report& report) {
   page.body += html::checks(report.verdict, report.timeline.faults);
   page.body += html::charts(report.timeline);
   page.body += html::faults(report);
+  page.body += html::placement(report.record);
   page.body += html::platform(report);
   page.body += html::setting(report);
   page.body += html::defaults_section(report.record);

@@ -108,6 +108,23 @@ Json workload_json(const WorkloadTimeline& workload) {
   return columns;
 }
 
+// In milliseconds, as the latencies are.
+Json lag_json(const LagTimeline& lag) {
+  const auto in_ms = [](const std::optional<double>& time) {
+    return time ? Json(rounded(*time * 1e3)) : Json(nullptr);
+  };
+  Json nodes = Json::array();
+  for (const auto& [name, points] : lag.nodes) {
+    Json node = {{"name", name}};
+    for (const LagTimeline::Point& point : points) {
+      node["at"].push_back(microsecond(point.at_s));
+      node["lag"].push_back(in_ms(point.lag_s));
+    }
+    nodes.push_back(std::move(node));
+  }
+  return {{"name", lag.component}, {"limit", in_ms(lag.limit_s)}, {"nodes", nodes}};
+}
+
 }  // namespace
 
 std::string charts(const Timeline& timeline) {
@@ -121,6 +138,11 @@ std::string charts(const Timeline& timeline) {
     out += "<section class=\"card\"><h3 class=\"hidden\">Faults and roles</h3><div id=\"lanes\"></div></section>\n";
   }
   for (std::size_t i = 0; i < timeline.workloads.size(); ++i) out += workload_card(timeline.workloads[i], i);
+  for (std::size_t i = 0; i < timeline.lags.size(); ++i) {
+    out += fmt::format(
+        "<section class=\"card workload\"><h3>Replication lag of {}</h3><div data-lag=\"{}\"></div></section>\n",
+        escape_markup(timeline.lags[i].component), i);
+  }
   if (timeline.workloads.empty()) out += "<p class=\"card\">No operation was recorded.</p>\n";
   return out +
          "<noscript><p class=\"notice\">The charts need JavaScript. "
@@ -131,6 +153,7 @@ std::string chart_data(const Timeline& timeline) {
   Json data = {{"from", microsecond(timeline.from_s)}, {"until", microsecond(timeline.until_s)}};
   for (const char* part : {"workloads", "faults", "roles", "marks"}) data[part] = Json::array();
   for (const WorkloadTimeline& workload : timeline.workloads) data["workloads"].push_back(workload_json(workload));
+  for (const LagTimeline& lag : timeline.lags) data["lags"].push_back(lag_json(lag));
   for (const FaultSpan& fault : timeline.faults) {
     Json json = {{"name", fault.name}, {"from", microsecond(fault.start_s)}};
     json["until"] = fault.end_s ? Json(microsecond(*fault.end_s)) : Json(nullptr);

@@ -28,6 +28,7 @@ namespace chamber::html {
 [[nodiscard]] std::string chart_data(const Timeline& timeline);  // JSON
 
 [[nodiscard]] std::string faults(const Report& report);
+[[nodiscard]] std::string placement(const RunRecord& record);
 [[nodiscard]] std::string platform(const Report& report);
 [[nodiscard]] std::string setting(const Report& report);
 [[nodiscard]] std::string bring_up(const RunRecord::BringUp& bring_up);

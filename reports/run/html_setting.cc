@@ -133,6 +133,20 @@ std::string faults(const Report& report) {
   return out + "</tbody></table></div>\n";
 }
 
+std::string placement(const RunRecord& record) {
+  if (record.placement.empty()) return "";
+  std::string out =
+      "<h2 id=\"placement\">Placement</h2>\n<div class=\"card scroll\"><table><thead><tr>"
+      "<th scope=\"col\">Kubernetes node</th><th scope=\"col\">Zone</th><th scope=\"col\">Pods before the load</th>"
+      "</tr></thead><tbody>\n";
+  for (const RunRecord::Place& place : record.placement) {
+    out += fmt::format("<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td></tr>\n", escape_markup(place.host),
+                       escape_markup(place.zone.empty() ? "its own" : place.zone),
+                       escape_markup(fmt::format("{}", fmt::join(place.nodes, ", "))));
+  }
+  return out + "</tbody></table></div>\n";
+}
+
 std::string platform(const Report& report) {
   if (!report.record.platform) return "";
   const RunRecord::Platform& platform = *report.record.platform;

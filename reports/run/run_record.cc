@@ -168,6 +168,10 @@ Shape<RunRecord> make_shape() {
                               .required("searched_files", &S::searched_files, count<std::uint64_t>(), "")
                               .required("searched_bytes", &S::searched_bytes, count<Bytes>(), "")
                               .required("found", &S::found, texts(), "");
+  const Shape<R::Place> place = Object<R::Place>("a Kubernetes node")
+                                    .required("host", &R::Place::host, any_text(), "")
+                                    .required("zone", &R::Place::zone, any_text(), "Empty: it is a zone of its own.")
+                                    .required("nodes", &R::Place::nodes, texts(), "The tested pods on it.");
   Object<R> record("the record of a run");
   add_format(record, std::string(R::kFormat));
   return record.required("run", &R::run, any_text(), "")
@@ -192,6 +196,8 @@ Shape<RunRecord> make_shape() {
       .optional("secrets", &R::secrets, search, "")
       .optional("incomplete", &R::incomplete, any_text(), "Why the run ended early.")
       .optional("platform", &R::platform, platform_shape(), "")
+      .optional("placement", &R::placement, many(place),
+                "Where the pods were before the load, with several Kubernetes nodes.")
       .optional("known_defects", &R::known_defects, many(known_defect_shape()),
                 "The defects that the scenario declares.")
       .optional("broken_on_purpose", &R::broken_on_purpose, flag(), "The scenario ran with --broken.");

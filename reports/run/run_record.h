@@ -139,6 +139,13 @@ struct RunRecord {
     std::string affects;   // "the time to detect a lost primary"
   };
 
+  // A Kubernetes node before the load began.
+  struct Place {
+    std::string host;
+    std::string zone;                // empty: it is a zone of its own
+    std::vector<std::string> nodes;  // "vault-0", …
+  };
+
   std::string run;  // id
   Scenario scenario;
   Stack stack;
@@ -160,7 +167,8 @@ struct RunRecord {
   std::optional<std::string> incomplete;  // why the run ended early
   std::optional<Platform> platform;       // none: every component was ours
   std::vector<KnownDefect> known_defects;
-  bool broken_on_purpose = false;  // the scenario ran with --broken
+  bool broken_on_purpose = false;     // the scenario ran with --broken
+  std::vector<Place> placement = {};  // empty with fewer than two Kubernetes nodes
 };
 
 inline constexpr std::string_view kStandIn = "standin";

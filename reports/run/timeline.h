@@ -97,6 +97,17 @@ struct Mark {
   std::string text;
 };
 
+// The replication lag of one component's nodes.
+struct LagTimeline {
+  struct Point {
+    double at_s = 0;
+    std::optional<double> lag_s;  // none: the node leads, or its lag is unknown
+  };
+  std::string component;
+  std::optional<double> limit_s = {};
+  std::map<std::string, std::vector<Point>> nodes = {};
+};
+
 struct Timeline {
   std::string origin_wall;  // zero of the run's clock, RFC 3339
   double from_s = 0;        // what charts show
@@ -107,6 +118,7 @@ struct Timeline {
   std::vector<Mark> marks;                  // by time: phases and notes
   bool complete = true;
   std::string incomplete_reason;
+  std::vector<LagTimeline> lags = {};
 };
 
 // Collects operations in any order. Memory is bounded by bins, not by operations: bins begin 10 ms wide and widen when

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/language/where.h"
 
 namespace chamber::language {
@@ -26,6 +27,8 @@ std::string type_text(const ParameterSpec& spec) {
       return "percentage";
     case ParameterType::kByteSize:
       return "size";
+    case ParameterType::kPort:
+      return "port";
     case ParameterType::kText:
       return "text";
     case ParameterType::kChoice: {
@@ -103,6 +106,7 @@ std::vector<std::string> all_names(const Vocabulary& vocabulary) {
   add(vocabulary.faults);
   add(vocabulary.checks);
   add(vocabulary.budgets);
+  add(vocabulary.events);
   return names;
 }
 
@@ -133,7 +137,9 @@ std::string faults_of(const Plan& plan) {
   std::vector<std::string> faults;
   for (const FaultEntry& fault : plan.faults) {
     std::string text = fault.name();
-    if (fault.length) text += " for " + document::to_text(**fault.length);
+    if (fault.when) text += " when " + to_text(**fault.when);
+    if (fault.until) text += " until " + to_text(**fault.until);
+    if (fault.length && !fault.until) text += " for " + document::to_text(**fault.length);
     faults.push_back(text);
   }
   return faults.empty() ? "none" : fmt::format("{}", fmt::join(faults, ", "));
@@ -177,6 +183,10 @@ Result<std::string> explain_part(const Vocabulary& vocabulary, std::string_view 
   if (const auto* const budget = vocabulary.budget(name)) {
     text += heading("budget", budget->name, budget->doc) + least_nodes_text(budget->least_nodes, budget->component);
   }
+  if (const auto* const event = vocabulary.event(name)) {
+    text += heading("event", event->name, event->doc);
+    for (const std::string& line : event->logs) text += fmt::format("  log text: {}\n", line);
+  }
   if (!text.empty()) return text;
   return fail(ErrorKind::kInput, "there is no part '{}'{}", name,
               document::did_you_mean(std::string(name), all_names(vocabulary)));
@@ -189,8 +199,13 @@ Result<std::vector<Word>> words_of(const Vocabulary& vocabulary, std::string_vie
   if (kind == "components") return words_with(vocabulary.components, &ComponentSpec::settings);
   if (kind == "targets") return words_without(vocabulary.targets);
   if (kind == "budgets") return words_without(vocabulary.budgets);
-  return fail(ErrorKind::kInput,
-              "there is no list of {}; use scenarios, workloads, faults, checks, targets, components or budgets", kind);
+  if (kind == "events") {
+    if (!vocabulary.events_problem.empty()) return fail(ErrorKind::kInput, "{}", vocabulary.events_problem);
+    return words_without(vocabulary.events);
+  }
+  return fail(
+      ErrorKind::kInput,
+      "there is no list of {}; use scenarios, workloads, faults, events, checks, targets, components or budgets", kind);
 }
 
 std::string markdown_table(const std::vector<Plan>& plans, const Vocabulary& vocabulary) {

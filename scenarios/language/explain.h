@@ -14,8 +14,8 @@ namespace chamber::language {
 // kInput, with the nearest names, for one that nothing bears.
 [[nodiscard]] Result<std::string> explain_part(const Vocabulary& vocabulary, std::string_view name);
 
-// What the words of one kind are: "workloads", "faults" (with actions), "checks", "targets", "components", "budgets".
-// kInput for another kind.
+// What the words of one kind are: "workloads", "faults" (with actions), "checks", "targets", "components", "budgets",
+// "events". kInput for another kind.
 struct Word {
   std::string name;
   std::string doc;

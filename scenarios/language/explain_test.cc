@@ -34,7 +34,7 @@ TEST(Explain, NearNamesAreToldOfOneThatIsNone) {
 TEST(Explain, EveryWordStandsInTheListOfItsKind) {
   const Vocabulary& vocabulary = standard_vocabulary();
   std::size_t listed = 0;
-  for (const char* kind : {"workloads", "faults", "checks", "components", "targets", "budgets"}) {
+  for (const char* kind : {"workloads", "faults", "checks", "components", "targets", "budgets", "events"}) {
     const auto words = words_of(vocabulary, kind);
     ASSERT_TRUE(words) << kind;
     for (const Word& word : *words) {
@@ -44,7 +44,8 @@ TEST(Explain, EveryWordStandsInTheListOfItsKind) {
     }
   }
   EXPECT_EQ(listed, vocabulary.workloads.size() + vocabulary.faults.size() + vocabulary.checks.size() +
-                        vocabulary.components.size() + vocabulary.targets.size() + vocabulary.budgets.size());
+                        vocabulary.components.size() + vocabulary.targets.size() + vocabulary.budgets.size() +
+                        vocabulary.events.size());
   EXPECT_THAT(words_of(vocabulary, "workload").error().message(), HasSubstr("use scenarios, workloads"));
 }
 

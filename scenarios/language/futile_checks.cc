@@ -1,6 +1,6 @@
 #include "scenarios/language/futile_checks.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -23,7 +23,7 @@ std::string why_nothing_is_upheld(const CheckEntry& check, const Scenario& scena
   for (const FaultEntry& fault : scenario.faults) {
     if (*fault.kind != *check.subject) continue;
     const auto& why_no_findings = vocabulary.fault(*fault.kind)->why_no_findings;
-    why = why_no_findings ? why_no_findings(fault.parameters, fault.end() - *fault.at) : "";
+    why = why_no_findings ? why_no_findings(fault.parameters, fault.longest()) : "";
     if (why.empty()) break;
   }
   return why;
@@ -44,7 +44,7 @@ std::string why_no_loss_is_measured(const CheckEntry& check, const Scenario& sce
 
 std::string why_nothing_is_refused(const CheckEntry& check, const Scenario& scenario) {
   Duration longest{};
-  for (const FaultEntry& fault : scenario.faults) longest = std::max(longest, fault.end() - *fault.at);
+  for (const FaultEntry& fault : scenario.faults) longest = std::max(longest, fault.longest());
   if (longest > fixed_time(check, "after")) return "";
   return fmt::format("`after` is {} and the longest fault lasts {}; write a fault with a longer `for`",
                      text_of(check.parameters, "after"), document::to_text(longest));
@@ -62,6 +62,20 @@ std::string why_no_period_is_quiet(const CheckEntry& check, const Scenario& scen
   return "no time without a fault is longer than `within`; raise `duration`";
 }
 
+std::string why_no_lag_is_measured(const CheckEntry& check, const Scenario& scenario, const Vocabulary& vocabulary) {
+  std::vector<std::string> able;
+  for (const ComponentSpec& component : vocabulary.components) {
+    if (component.tells_lag) able.push_back(component.name);
+  }
+  if (std::ranges::count(able, *check.subject) == 0)
+    return fmt::format("its nodes report no log position; use one of {}", fmt::join(able, ", "));
+  const Duration limit = fixed_time(check, "at_most");
+  if (limit > Duration::zero() && limit < std::chrono::seconds(1))
+    return "its samples are at least 100 ms apart; write an `at_most` of 1s or more";
+  return limit < *scenario.duration ? ""
+                                    : "the load is not longer than `at_most`; raise `duration`, or lower `at_most`";
+}
+
 std::string why_no_operation_counts(const CheckEntry& check, const Scenario& scenario) {
   if (text_of(check.parameters, "when") == "fault" && scenario.faults.empty())
     return "it has `when: fault`, and the scenario has no fault; add one, or remove `when`";
@@ -76,9 +90,12 @@ std::string why_no_operation_counts(const CheckEntry& check, const Scenario& sce
 
 std::string why_futile(const CheckEntry& check, const Scenario& scenario, const Vocabulary& vocabulary) {
   if (std::string why = why_no_operation_counts(check, scenario); !why.empty()) return why;
-  const auto stops_clock = [&](const FaultEntry& fault) { return vocabulary.fault(*fault.kind)->stops_clock; };
-  const bool has_fixed_times = !*scenario.within_tolerance && std::ranges::none_of(scenario.faults, stops_clock);
+  const auto has_open_time = [&](const FaultEntry& fault) {
+    return fault.within || fault.until || vocabulary.fault(*fault.kind)->stops_clock;
+  };
+  const bool has_fixed_times = !*scenario.within_tolerance && std::ranges::none_of(scenario.faults, has_open_time);
   if (check.kind == "upheld") return why_nothing_is_upheld(check, scenario, vocabulary);
+  if (check.kind == "replication_lag") return why_no_lag_is_measured(check, scenario, vocabulary);
   if (check.kind == "lost_since") return why_no_loss_is_measured(check, scenario, has_fixed_times);
   if (check.kind == "roles_changed" &&
       check.parameters.get<std::int64_t>("times").value_or(1) > std::ssize(scenario.faults))

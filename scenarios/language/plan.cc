@@ -9,6 +9,8 @@
 
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "scenarios/language/events/trigger.h"
+#include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/times/shift.h"
 #include "scenarios/language/times/stretch.h"
 
@@ -75,6 +77,7 @@ Shape<ResolvedStack> stack_shape() {
       .required("components", &ResolvedStack::components, document::list_of(component_shape(), "a list of components"),
                 "")
       .optional("kubernetes_nodes", &ResolvedStack::kubernetes_nodes, any_count(), "")
+      .optional("kubernetes_zones", &ResolvedStack::kubernetes_zones, any_count(), "")
       .optional("kubernetes_version", &ResolvedStack::kubernetes_version, any_text(), "");
 }
 
@@ -96,6 +99,11 @@ Shape<FaultEntry> fault_shape() {
       .required("do", &FaultEntry::kind, any_text(), "")
       .optional("target", &FaultEntry::target, any_text(), "")
       .optional("for", &FaultEntry::length, any_duration(), "")
+      .optional("as", &FaultEntry::as, any_text(), "")
+      .optional("when", &FaultEntry::when, saved_trigger_shape(), "")
+      .optional("within", &FaultEntry::within, any_duration(), "")
+      .optional("after", &FaultEntry::after, any_duration(), "")
+      .optional("until", &FaultEntry::until, saved_trigger_shape(), "")
       .required("parameters", &FaultEntry::parameters, parameters_shape(), "");
 }
 
@@ -186,6 +194,7 @@ struct Writer {
   std::string operator()(std::int64_t value) const { return std::to_string(value); }
   std::string operator()(std::uint64_t value) const { return std::to_string(value); }
   std::string operator()(const ParameterValue& value) const { return to_text(value); }
+  std::string operator()(const Trigger& value) const { return to_text(value); }
   std::string operator()(Duration value) const { return document::to_text(value); }
   std::string operator()(const document::Rate& value) const { return document::to_text(value); }
   std::string operator()(const std::vector<std::string>& value) const {
@@ -198,6 +207,20 @@ void visit_parameters(P& parameters, const std::string& path, const Visit& visit
   for (auto& [name, value] : parameters.all()) visit(fmt::format("{}.{}", path, name), value);
 }
 
+template <typename F, typename Visit>
+void visit_fault(F& fault, const std::string& path, const Visit& visit) {
+  visit(path + ".at", fault.at);
+  if (fault.when) visit(path + ".when", *fault.when);
+  if (fault.within) visit(path + ".within", *fault.within);
+  if (fault.after) visit(path + ".after", *fault.after);
+  visit(path + ".do", fault.kind);
+  if (fault.as) visit(path + ".as", *fault.as);
+  if (fault.target) visit(path + ".target", *fault.target);
+  if (fault.length) visit(path + ".for", *fault.length);
+  if (fault.until) visit(path + ".until", *fault.until);
+  visit_parameters(fault.parameters, path, visit);
+}
+
 // Calls visit(path, located) for every value of a plan that has a place of its own, in the order of reading. The one
 // list of them: what is described, saved and restored. `P` is Plan or const Plan.
 template <typename P, typename Visit>
@@ -206,6 +229,7 @@ void visit_settings(P& plan, const Visit& visit) {
   visit("about", plan.about);
   visit("stack.profile", plan.stack.profile);
   visit("stack.kubernetes.nodes", plan.stack.kubernetes_nodes);
+  if (plan.stack.kubernetes_zones) visit("stack.kubernetes.zones", *plan.stack.kubernetes_zones);
   if (plan.stack.kubernetes_version) visit("stack.kubernetes.version", *plan.stack.kubernetes_version);
   for (auto& component : plan.stack.components) {
     const std::string path = "stack." + component.name;
@@ -229,15 +253,7 @@ void visit_settings(P& plan, const Visit& visit) {
     visit(path + ".timeout", entry.timeout);
     visit_parameters(entry.parameters, path, visit);
   }
-  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
-    auto& fault = plan.faults[i];
-    const std::string path = fmt::format("faults[{}]", i);
-    visit(path + ".at", fault.at);
-    visit(path + ".do", fault.kind);
-    if (fault.target) visit(path + ".target", *fault.target);
-    if (fault.length) visit(path + ".for", *fault.length);
-    visit_parameters(fault.parameters, path, visit);
-  }
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) visit_fault(plan.faults[i], fmt::format("faults[{}]", i), visit);
   visit("within_tolerance", plan.within_tolerance);
   visit("duration", plan.duration);
   if (plan.shift) visit("shift", *plan.shift);

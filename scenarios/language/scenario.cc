@@ -6,6 +6,7 @@
 #include "fixtures/broken/breakages.h"
 #include "harness/check/verdict.h"
 #include "harness/document/parse.h"
+#include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/extends.h"
 #include "scenarios/language/validate.h"
 
@@ -59,6 +60,7 @@ Shape<LoadEntry> load_shape(const Vocabulary& vocabulary) {
 
 Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
   std::vector<Case<FaultEntry>> cases;
+  TriggerKeys trigger_keys(vocabulary);
   for (const FaultSpec& spec : vocabulary.faults) {
     FaultEntry initial;
     initial.parameters = defaults_of(spec.parameters);
@@ -80,6 +82,7 @@ Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
                       "The duration, after which the fault is undone. By default it stays.");
     }
     add_parameters(object, &FaultEntry::parameters, spec.parameters, vocabulary);
+    trigger_keys.add_to(object, spec);
     cases.push_back({spec.name, object});
   }
   return document::case_by_value<FaultEntry>("a fault", "do", std::move(cases),

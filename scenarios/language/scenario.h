@@ -29,16 +29,38 @@ struct LoadEntry {
   [[nodiscard]] const Located<std::string>& name() const { return as ? *as : workload; }
 };
 
+// The event that starts or ends a fault: see events/trigger.h.
+struct Trigger {
+  enum class Kind : std::uint8_t { kNamed, kLog, kRole, kStartOf, kEndOf, kRecoveryFrom };
+
+  Kind kind = Kind::kNamed;
+  std::string subject = {};            // an EventSpec's name, a log text, a role, or another fault's `as`
+  std::optional<std::string> on = {};  // the target whose logs count
+  std::optional<Duration> after = {};  // only in `until`
+
+  [[nodiscard]] bool reads_logs() const { return kind == Kind::kNamed || kind == Kind::kLog; }
+  [[nodiscard]] bool is_of_fault() const { return !reads_logs() && kind != Kind::kRole; }
+};
+
 struct FaultEntry {
   Located<Duration> at;  // from the start of the load
   Located<std::string> kind;
   std::optional<Located<std::string>> target;  // none: an action on a component as a whole
   std::optional<Located<Duration>> length;     // `for`; none: done in a moment
   Parameters parameters;
+  std::optional<Located<std::string>> as = {};  // its name for other faults
+  std::optional<Located<Trigger>> when = {};
+  std::optional<Located<Duration>> within = {};  // from `at`: the wait for `when` and for the target
+  std::optional<Located<Duration>> after = {};   // from the event of `when` to the start
+  std::optional<Located<Trigger>> until = {};    // ends it before `length` is over
 
   // "kill vault.leader"
   [[nodiscard]] std::string name() const { return target ? *kind + " " + **target : *kind; }
-  [[nodiscard]] Duration end() const { return *at + (length ? **length : Duration(0)); }
+  [[nodiscard]] Duration delay() const { return after ? **after : Duration(0); }
+  // These three are upper bounds for a fault that waits for something.
+  [[nodiscard]] Duration latest_start() const { return *at + (within ? **within : Duration(0)) + delay(); }
+  [[nodiscard]] Duration longest() const { return length ? **length : Duration(0); }
+  [[nodiscard]] Duration end() const { return latest_start() + longest(); }
 };
 
 struct CheckEntry {

@@ -92,8 +92,20 @@ Shape<KubernetesEntry> kubernetes_shape() {
                     "only workers do.")
           .optional("version", &KubernetesEntry::version, document::version_text(),
                     "The Kubernetes version: a series such as 1.33, or a release such as 1.33.4.")
-          .at_least_one_of({"nodes", "version"});
+          .optional("zones", &KubernetesEntry::zones, nodes,
+                    "The number of zones that the nodes are spread over, and the default of `nodes`. Without it, each "
+                    "node is a zone of its own.")
+          .at_least_one_of({"nodes", "version", "zones"});
   return document::short_or_full(brief, full);
+}
+
+void resolve_kubernetes(const KubernetesEntry& entry, ResolvedStack& stack, Mistakes& mistakes) {
+  stack.kubernetes_nodes = entry.zones && entry.nodes.source.is_default() ? *entry.zones : entry.nodes;
+  stack.kubernetes_version = entry.version;
+  stack.kubernetes_zones = entry.zones;
+  if (!entry.zones || **entry.zones <= *stack.kubernetes_nodes) return;
+  mistakes.add(entry.zones->source,
+               fmt::format("each zone needs a Kubernetes node; write `nodes: {}`, or fewer zones", **entry.zones));
 }
 
 Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
@@ -223,10 +235,7 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
     for (const std::string& name : replaced_by_operator(spec, entry)) counts.erase(name);
   }
   ResolvedStack stack;
-  if (entry.kubernetes) {
-    stack.kubernetes_nodes = entry.kubernetes->nodes;
-    stack.kubernetes_version = entry.kubernetes->version;
-  }
+  if (entry.kubernetes) resolve_kubernetes(*entry.kubernetes, stack, mistakes);
   const bool plain = entry.profile && entry.components.empty();
   stack.profile = plain ? *entry.profile : Located<std::string>{"custom", entry.source};
   for (const ComponentSpec& spec : vocabulary.components) {

@@ -34,6 +34,7 @@ struct ComponentEntry {
 struct KubernetesEntry {
   Located<std::int64_t> nodes = {1, {}};
   std::optional<Located<std::string>> version = {};
+  std::optional<Located<std::int64_t>> zones = {};
 };
 
 struct StackEntry {
@@ -59,6 +60,7 @@ struct ResolvedStack {
   std::vector<ResolvedComponent> components;  // in the order of the vocabulary
   Located<std::int64_t> kubernetes_nodes = {1, {}};
   std::optional<Located<std::string>> kubernetes_version = {};
+  std::optional<Located<std::int64_t>> kubernetes_zones = {};  // none: each Kubernetes node is a zone of its own
 
   // Null when the stack is without it.
   [[nodiscard]] const ResolvedComponent* find(std::string_view component) const;

@@ -127,5 +127,13 @@ TEST(ResolvedStack, ShortFormsExpandWithTheirPlaces) {
   EXPECT_EQ(node.find("profile")->text, "production");
 }
 
+TEST(ResolvedStack, HasANodeForEachZone) {
+  EXPECT_FALSE(resolve("{vault: 3, kubernetes: 3}").stack.kubernetes_zones);
+  EXPECT_EQ(*resolve("{vault: 3, kubernetes: {nodes: 4, zones: 2}}").stack.kubernetes_zones.value(), 2);
+  EXPECT_EQ(*resolve("{vault: 3, kubernetes: {zones: 3}}").stack.kubernetes_nodes, 3);
+  EXPECT_EQ(resolve("{vault: 3, kubernetes: {nodes: 2, zones: 3}}").complaint,
+            "a:1:42: each zone needs a Kubernetes node; write `nodes: 3`, or fewer zones");
+}
+
 }  // namespace
 }  // namespace chamber::language

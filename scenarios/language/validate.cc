@@ -9,7 +9,10 @@
 #include "fixtures/servers/version.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/language/error_classes.h"
+#include "scenarios/language/events/trigger.h"
+#include "scenarios/language/events/validate_triggers.h"
 #include "scenarios/language/futile_checks.h"
+#include "scenarios/language/network/fault_port.h"
 
 namespace chamber::language {
 namespace {
@@ -55,6 +58,10 @@ class Validation {
       if (*fault.at >= duration) {
         mistakes_.add(fault.at.source, fmt::format("begins at {}, when the load is over; the duration is {}",
                                                    document::to_text(*fault.at), document::to_text(duration)));
+      } else if (fault.within && fault.end() > duration) {
+        mistakes_.add(fault.within->source, fmt::format("after the longest wait the fault ends at {0}, after the load; "
+                                                        "write a duration of more than {0}, or lower `within`",
+                                                        document::to_text(fault.end())));
       } else if (fault.end() > duration) {
         mistakes_.add(place, fmt::format("the fault ends at {}, after the load; write a duration of more than {}, or "
                                          "shorten the fault",
@@ -62,6 +69,8 @@ class Validation {
       }
       action(fault, *vocabulary_.fault(*fault.kind));
       if (fault.target) fault_target(fault);
+      for (const Located<Trigger>& trigger : triggers_of(fault)) need_source(trigger);
+      validate_triggers(fault, scenario_.faults, mistakes_);
       parameters(fault.parameters, vocabulary_.fault(*fault.kind)->parameters);
     }
   }
@@ -98,7 +107,7 @@ class Validation {
   void skip_invariants() {
     const std::vector<std::string> known = invariants();
     for (const SkippedInvariant& skipped : scenario_.skip_invariants) {
-      if (!names_any(*skipped.check, known)) {
+      if (!names_any(*skipped.check, known) && !is_check_of_nodes(*skipped.check)) {
         mistakes_.add(skipped.check.source, fmt::format("{} is not an invariant of this scenario; use one of {}",
                                                         quote(*skipped.check), fmt::join(known, ", ")));
       } else if (names_any(*skipped.check, listed())) {
@@ -168,11 +177,19 @@ class Validation {
     return workload != nullptr && std::ranges::find(workload->models, name.substr(0, blank)) != workload->models.end();
   }
 
+  [[nodiscard]] bool is_check_of_nodes(const std::string& name) const {
+    const std::string replicas = "replicas agree";
+    if (name == "no server crashed" || name == replicas) return true;
+    if (!names_check(replicas, name)) return false;
+    const std::string compared = name.substr(replicas.size() + 1);
+    return vocabulary_.component(compared) != nullptr || vocabulary_.workload(compared) != nullptr;
+  }
+
   // Each name must stand for a check that the run has.
   void need_checks(const Located<std::vector<std::string>>& names) {
     for (const std::string& name : *names) {
-      if (name == "nodes recovered" || name == "no split brain" || names_any(name, listed()) ||
-          names_any(name, invariants()))
+      if (name == "nodes recovered" || name == "no split brain" || is_check_of_nodes(name) ||
+          names_any(name, listed()) || names_any(name, invariants()))
         continue;
       mistakes_.add(
           names.source,
@@ -215,7 +232,24 @@ class Validation {
   void target(const std::string& written, const Source& where) {
     for (const std::string& name : targets_in(written)) {
       const std::optional<TargetPlace> place = place_of(vocabulary_, name);
-      if (place && name != kClients) need_nodes(place->component, place->least_nodes, quote(name), where);
+      if (place && !place->component.empty()) need_nodes(place->component, place->least_nodes, quote(name), where);
+    }
+  }
+
+  // The stack must have the nodes that the event comes from.
+  void need_source(const Located<Trigger>& trigger) {
+    const std::string& subject = trigger->subject;
+    if (trigger->kind == Trigger::Kind::kNamed)
+      need_component(component_named_by(subject), quote(subject), trigger.source);
+    if (trigger->kind == Trigger::Kind::kRole)
+      need_nodes(component_named_by(subject), 2, "a change of " + subject, trigger.source);
+    if (!trigger->on) return;
+    for (const std::string& name : targets_in(*trigger->on)) {
+      if (vocabulary_.component(component_named_by(name)) == nullptr) {
+        mistakes_.add(trigger.source, fmt::format("{} has no log; name nodes in `on`", quote(name)));
+      } else {
+        target(name, trigger.source);
+      }
     }
   }
 
@@ -226,12 +260,33 @@ class Validation {
     for (const std::string& name : targets_in(**fault.target)) components.insert(component_named_by(name));
     if (components.contains(kClients)) {
       mistakes_.add(where, "clients cannot be a fault's target; name them as the other end of a link, `to: clients`");
+    } else if (components.contains(component_named_by(kKubernetesApi))) {
+      mistakes_.add(where,
+                    "kubernetes.api cannot be a fault's target; write `do: stop_api`, or name it as the other end of a "
+                    "link, `to: kubernetes.api`");
     } else if (*fault.kind == "upgrade" && components.size() > 1) {
       mistakes_.add(where, fmt::format("an upgrade installs one server, but the list has nodes of {}; write one "
                                        "upgrade for each component",
                                        fmt::join(components, " and ")));
     }
     need_other_end(fault);
+    link_to_api(fault);
+    validate_port(fault, stack_, vocabulary_, mistakes_);
+  }
+
+  void link_to_api(const FaultEntry& fault) {
+    const auto* const to = fault.parameters.find("to");
+    if (to == nullptr || std::ranges::count(targets_in(to_text(**to)), kKubernetesApi) == 0) return;
+    const FaultSpec& spec = *vocabulary_.fault(*fault.kind);
+    if (!spec.effects.on_links || spec.takes_kubernetes_node) {
+      mistakes_.add(
+          to->source,
+          fmt::format(
+              "{} does not take `to: kubernetes.api`; use partition, delay or loss for a pod's link, or stop_api",
+              spec.name));
+    } else if (const auto* const port = fault.parameters.find("port")) {
+      mistakes_.add(port->source, "`to: kubernetes.api` already means the API's ports; remove `port`");
+    }
   }
 
   // Whether the nodes of `name` are among those of `target` in every run.
@@ -272,11 +327,28 @@ class Validation {
                                 "{{kubernetes: {{nodes: 3}}}}, or another number of at least 2",
                                 spec.name));
     }
+    if (spec.needs_survivor && fault.target) need_survivor(fault, spec);
     if (!spec.only_for.empty()) return need_target_of(fault, spec, spec.only_for);
     if (spec.component.empty()) return;
     need_nodes(spec.component, spec.least_nodes, quote(spec.name), fault.kind.source);
     need_setting(fault, spec);
     need_target_of(fault, spec, {spec.component});
+  }
+
+  void need_survivor(const FaultEntry& fault, const FaultSpec& spec) {
+    const std::vector<std::string> targets = targets_in(**fault.target);
+    for (const std::string& component : spec.only_for) {
+      std::int64_t hit = 0;
+      for (std::int64_t i = 0; i < stack_.nodes(component); ++i) {
+        const std::string node = fmt::format("{}-{}", component, i);
+        if (std::ranges::any_of(targets, [&](const std::string& one) { return is_always_in(node, one); })) ++hit;
+      }
+      if (hit == 0 || hit < stack_.nodes(component)) continue;
+      mistakes_.add(fault.target->source,
+                    fmt::format("{} needs another node of {} to copy the data from; target fewer nodes, or add nodes "
+                                "to the stack",
+                                spec.name, component));
+    }
   }
 
   void need_target_of(const FaultEntry& fault, const FaultSpec& spec, const std::vector<std::string>& components) {
@@ -324,7 +396,7 @@ class Validation {
         return;
       }
       case Subject::kComponent:
-        need_component(name, spec.name, check.subject.source);
+        need_nodes(name, spec.least_nodes, spec.name, check.subject.source);
         return;
       case Subject::kFault:
         need_fault(name, check.subject.source);

@@ -9,6 +9,7 @@
 
 #include "harness/cell/target_list.h"
 #include "harness/document/json_value.h"
+#include "scenarios/language/events/relative_target.h"
 
 namespace chamber::language {
 namespace {
@@ -95,13 +96,15 @@ Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   const Shape<std::string> by_name = document::one_of("a target", names_of(vocabulary.targets));
   std::vector<std::string> components;
   for (const ComponentSpec& spec : vocabulary.components) components.push_back(spec.name);
-  const std::string node_pattern = fmt::format("^({})-[0-9]$", fmt::join(components, "|"));
+  const std::string node_pattern = fmt::format("^({})(-[0-9]|{})$", fmt::join(components, "|"), kRelativeTargetPattern);
   const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
   const auto read = [by_name, components](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     const bool is_node =
         node.kind == Node::Kind::kScalar &&
         std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
-    return is_node ? std::optional(node.text) : by_name.read(node, mistakes);
+    const std::optional<RelativeTarget> relative = relative_target(node.text);
+    const bool is_relative = relative && std::ranges::count(components, relative->component) > 0;
+    return is_node || is_relative ? std::optional(node.text) : by_name.read(node, mistakes);
   };
   return {"a target", schema, read, [](const std::string& name) { return Json(name); }};
 }
@@ -125,6 +128,9 @@ const CheckSpec* Vocabulary::check(std::string_view name) const {
 }
 const BudgetSpec* Vocabulary::budget(std::string_view name) const {
   return named(budgets, name);
+}
+const EventSpec* Vocabulary::event(std::string_view name) const {
+  return named(events, name);
 }
 
 Shape<std::string> target_shape(const Vocabulary& vocabulary) {
@@ -162,6 +168,8 @@ std::vector<document::Named> breakage_choices(const std::vector<Breakage>& break
 
 std::optional<TargetPlace> place_of(const Vocabulary& vocabulary, const std::string& target) {
   if (const TargetSpec* const spec = vocabulary.target(target)) return TargetPlace{spec->component, spec->least_nodes};
+  if (const auto relative = relative_target(target); relative && vocabulary.component(relative->component) != nullptr)
+    return TargetPlace{relative->component, relative->kind == RelativeTarget::Kind::kEventPeers ? 2 : 1};
   const ComponentSpec* const component = vocabulary.component(component_of_node(target));
   if (component == nullptr) return std::nullopt;
   const std::uint64_t index = *document::parse_unsigned(target.substr(target.rfind('-') + 1));
@@ -198,6 +206,8 @@ Shape<ParameterValue> parameter_shape(const ParameterSpec& spec, const Vocabular
       return as_value(document::percentage());
     case ParameterType::kByteSize:
       return as_value(document::byte_size({{bounds.least}, {bounds.most}}));
+    case ParameterType::kPort:
+      return as_value(document::port_text());
     case ParameterType::kText:
       return as_value(document::text());
     case ParameterType::kChoice:

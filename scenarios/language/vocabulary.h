@@ -99,6 +99,8 @@ struct ComponentSpec {
   std::optional<ReplacedOnPods> replaced_on_pods = {};
   std::optional<OperatorChoice> operator_choice = {};
   std::vector<std::string> servers = {};           // that `known_defects` can name
+  bool has_volume = false;                         // the fault `wipe` applies
+  bool replaces_members = false;                   // and `replace`: its nodes can be rebuilt from each other
   std::vector<std::string> version_settings = {};  // settings that give the version of the server of the same name
   std::string upgraded_server = {};                // the server that the fault `upgrade` replaces; empty: none
   bool tells_time = false;                         // Component::time_of() works, which proves clock skew
@@ -106,6 +108,8 @@ struct ComponentSpec {
   std::optional<Declaration> declaration = {};     // of a team's own service
   std::optional<FailoverTiming> timing = {};
   DetectionCycle (*cycle)(const Parameters& settings) = nullptr;
+  bool tells_lag = false;                           // it has a lag_observer(), which the check `replication_lag` needs
+  std::map<std::string, std::uint16_t> ports = {};  // all of its nodes' ports, by name; empty: not known in advance
 };
 
 struct TargetSpec {
@@ -150,6 +154,7 @@ struct FaultEffects {
   bool on_links = false;  // it touches only packets
   bool replaces_pod = false;
   bool loses_unsynced_data = false;
+  bool erases_data = false;
   std::string_view occupies = {};  // what only one fault at a time can change on a node: "disk"
 };
 
@@ -180,6 +185,7 @@ struct FaultSpec {
   FaultEffects effects = {};
   std::string verb = {};                         // in reports, before its nodes: "killed"
   bool (*fits)(const ComponentSpec&) = nullptr;  // the vocabulary fills `only_for` with these components
+  bool needs_survivor = false;                   // it cannot hit every node of a component
 };
 
 inline document::Bounds<std::int64_t> between(Duration least, Duration most) {
@@ -230,6 +236,16 @@ struct BudgetSpec {
   std::string alias_of = {};     // the budget that it is another name for
 };
 
+// Something that a node announces in its log. The component's failover.yaml declares it.
+struct EventSpec {
+  std::string name;  // "postgres.rewind_started"
+  std::string component;
+  std::string doc;
+  std::vector<std::string> logs = {};    // its line has one of these texts
+  std::vector<std::string> unless = {};  // and none of these
+  std::string ended_by = {};             // the event that ends the activity which this one starts
+};
+
 struct Vocabulary {
   std::vector<ComponentSpec> components;
   std::vector<TargetSpec> targets;
@@ -238,6 +254,8 @@ struct Vocabulary {
   std::vector<CheckSpec> checks;
   std::vector<BudgetSpec> budgets;
   std::vector<TestSpec> tests = {};
+  std::vector<EventSpec> events = {};
+  std::string events_problem = {};  // why a component's events could not be read
 
   // Null when there is no such name.
   [[nodiscard]] const ComponentSpec* component(std::string_view name) const;
@@ -246,6 +264,7 @@ struct Vocabulary {
   [[nodiscard]] const FaultSpec* fault(std::string_view name) const;
   [[nodiscard]] const CheckSpec* check(std::string_view name) const;
   [[nodiscard]] const BudgetSpec* budget(std::string_view name) const;
+  [[nodiscard]] const EventSpec* event(std::string_view name) const;
 };
 
 // The values of a setting `broken`: "no" and the names of these.

@@ -5,7 +5,9 @@
 #include <algorithm>
 
 #include "harness/cell/target_list.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/times/limit_scope.h"
 
 namespace chamber::language {
 namespace {
@@ -54,6 +56,15 @@ std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary&
   for (const LoadEntry& load : plan.load) add(vocabulary.workload(*load.workload), "the workload ", *load.workload);
   for (const FaultEntry& fault : plan.faults) {
     add(vocabulary.fault(*fault.kind), "the fault ", fault.target ? **fault.target : *fault.kind);
+    for (const Located<Trigger>& trigger : triggers_of(fault)) {
+      if (trigger->reads_logs()) all.push_back({{Capability::kLiveLogs}, "the event ", to_text(*trigger)});
+    }
+    if (fault.target && includes(text_of(fault.parameters, "to"), component_named_by(kKubernetesApi))) {
+      for (const std::string& member : targets_in(**fault.target))
+        all.push_back({{Capability::kApiLinks, component_named_by(member)},
+                       "the fault ",
+                       fmt::format("{} to {}", *fault.kind, kKubernetesApi)});
+    }
     if (includes(text_of(fault.parameters, "to"), kClients)) {
       all.push_back({{Capability::kClientLinks}, "the fault ", fmt::format("{} to {}", *fault.kind, kClients)});
     }
@@ -94,12 +105,21 @@ const ReplacedOnPods* replaced_on(const SubstrateLimits& substrate, const Resolv
   return nullptr;
 }
 
+bool fits_zones(const Plan& plan, std::int64_t zones) {
+  const auto& asked = plan.stack.kubernetes_zones;
+  return !asked || **asked == zones || (zones > 0 && !plan.is_broken && is_from_catalogue(asked->source));
+}
+
 std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
   if (std::string why = unmet_requirement(plan, vocabulary, substrate.capabilities()); !why.empty()) return why;
   for (const ResolvedComponent& component : plan.stack.components) {
     const ReplacedOnPods* const replaced = replaced_on(substrate, plan.stack, vocabulary, component.name);
     if (replaced == nullptr) continue;
     for (const FaultEntry& fault : plan.faults) {
+      for (const Located<Trigger>& trigger : triggers_of(fault)) {
+        if (components_of(*trigger, plan.faults).contains(component.name))
+          return fmt::format("the event {} comes from {}, but {}", to_text(*trigger), component.name, replaced->why);
+      }
       const bool is_target = fault.target && includes(**fault.target, component.name);
       if (is_target || includes(text_of(fault.parameters, "to"), component.name)) {
         return fmt::format("the fault {} targets {}, but {}", *fault.kind, component.name, replaced->why);

@@ -20,6 +20,10 @@ namespace chamber::language {
 [[nodiscard]] const ReplacedOnPods* replaced_on(const SubstrateLimits& substrate, const ResolvedStack& stack,
                                                 const Vocabulary& vocabulary, std::string_view component);
 
+// Whether the plan can run on a cluster with so many zones (0: none were declared). A built-in scenario takes the
+// cluster's number, except in its broken variant.
+[[nodiscard]] bool fits_zones(const Plan& plan, std::int64_t zones);
+
 // Why the plan cannot run on this substrate. Empty when it can.
 [[nodiscard]] std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary);
 

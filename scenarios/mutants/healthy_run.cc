@@ -6,6 +6,7 @@
 
 #include "fixtures/registry/registry.h"
 #include "harness/check/exemptions.h"
+#include "harness/check/replication/lag_samples.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
@@ -48,7 +49,8 @@ const CheckEntry* find_check(const Plan& plan, std::string_view kind, std::strin
 bool takes_role_away(const FaultEntry& fault, const std::string& role) {
   const language::FaultSpec& spec = *language::standard_vocabulary().fault(*fault.kind);
   if (!spec.moves_role.empty()) return role == spec.moves_role;
-  const bool is_partial = fault.parameters.find("to") != nullptr || fault.parameters.find("program") != nullptr;
+  const bool is_partial = fault.parameters.find("to") != nullptr || fault.parameters.find("port") != nullptr ||
+                          fault.parameters.find("program") != nullptr;
   return fault.target && **fault.target == role && !is_partial && spec.stops_service;
 }
 
@@ -183,11 +185,22 @@ class Simulation {
     add(last, TestRound::Stage::kLast);
   }
 
+  void add_log_positions(const std::string& component) {
+    std::uint64_t index = 0;
+    for (Instant time = at(Duration::zero()); time <= end_; time += milliseconds(500), ++index) {
+      for (const bool leads : {true, false}) {
+        event(time, EventKind::kNote, log_position_subject(component, component + (leads ? "-0" : "-1")),
+              LogPosition{leads, index}.text());
+      }
+    }
+  }
+
   // The facts that the runner and the actions record for checks that are not about operations.
   Result<void> add_observations(const CheckEntry& check) {
     const Instant last_look = end_ + *plan_.settle;
     if (check.kind == "upheld") event(last_look, EventKind::kHeld, *check.subject, "simulated");
     if (check.kind == "passes") add_test_rounds(*check.subject, last_look);
+    if (check.kind == "replication_lag") add_log_positions(*check.subject);
     if (check.kind == "disk_use") {
       event(last_look, EventKind::kNote, fmt::format("{}{}-0", kDiskUseNote, *check.subject),
             DiskReading{1, "data", 1}.text());

@@ -7,8 +7,22 @@
 #include "scenarios/runner/checks_of.h"
 
 namespace chamber::mutants {
+namespace {
 
-Result<MutationResult> test_mutants(const language::Plan& plan) {
+// A simulation has no events, so each fault starts and ends as late as it may.
+language::Plan with_fixed_times(language::Plan plan) {
+  for (language::FaultEntry& fault : plan.faults) {
+    fault.at.value = fault.latest_start();
+    fault.within = fault.after = std::nullopt;
+    fault.when = fault.until = std::nullopt;
+  }
+  return plan;
+}
+
+}  // namespace
+
+Result<MutationResult> test_mutants(const language::Plan& written) {
+  const language::Plan plan = with_fixed_times(written);
   const HealthyRun run = CHAMBER_TRY(simulate(plan));
   const std::vector<Check> checks = CHAMBER_TRY(checks_of(plan, run.budgets, {}));
   for (const CheckResult& result : run_checks(run.history, checks).results) {

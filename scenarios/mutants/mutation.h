@@ -33,6 +33,6 @@ struct MutationResult {
 };
 
 // kInput when the plan's checks do not pass the healthy history: then a failed mutant would prove nothing.
-[[nodiscard]] Result<MutationResult> test_mutants(const language::Plan& plan);
+[[nodiscard]] Result<MutationResult> test_mutants(const language::Plan& written);
 
 }  // namespace chamber::mutants

@@ -154,7 +154,8 @@ bool calls_for_failover(const Plan& plan, const FaultEntry& fault, const LoadEnt
   const bool exhausts = std::ranges::any_of(spec.requirements, [](const Requirement& needed) {
     return needed.capability == Capability::kMemoryLimits || needed.capability == Capability::kDiskFaults;
   });
-  if (!fault.length || !fault.target || fault.parameters.find("to") != nullptr || !(spec.stops_service || exhausts))
+  if (!fault.length || !fault.target || fault.parameters.find("to") != nullptr ||
+      fault.parameters.find("port") != nullptr || !(spec.stops_service || exhausts))
     return false;
   const std::string& target = **fault.target;
   const std::string component = component_named_by(target);

@@ -38,7 +38,7 @@ bool stops_nodes(const language::FaultEntry& fault) {
 }
 
 Result<Duration> added_round_trip(const language::FaultEntry& fault) {
-  if (*fault.kind != "delay") return Duration::zero();
+  if (*fault.kind != "delay" || fault.parameters.find("port") != nullptr) return Duration::zero();
   const auto to = CHAMBER_TRY(fault.parameters.maybe<std::string>("to"));
   if (std::ranges::count(targets_in(to.value_or("")), language::kClients) == 0) return Duration::zero();
   const Duration add = CHAMBER_TRY(fault.parameters.get<Duration>("add"));

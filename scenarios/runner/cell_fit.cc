@@ -1,6 +1,7 @@
 #include "scenarios/runner/cell_fit.h"
 
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 
 namespace chamber {
@@ -46,6 +47,12 @@ Result<void> require_cell_fits(const RunRequest& request, const BrokenParts& bro
                 component, breakage->name);
   }
   CHAMBER_CHECK(require_same_settings(request));
+  if (request.platform.substrate().hosts() != nullptr &&
+      !language::fits_zones(request.plan, request.platform.stack().kubernetes_zones)) {
+    return fail(ErrorKind::kHarness,
+                "not run: it asks for stack.kubernetes.zones: {}, and this cell has other zones; run without --in",
+                **request.plan.stack.kubernetes_zones);
+  }
   // The same is true of disks.
   for (const std::string& component : language::losing_power(request.plan)) {
     if (request.platform.stack().loses_power.contains(component)) continue;

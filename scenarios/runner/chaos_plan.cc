@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "chaos/shrink.h"
+#include "harness/cell/target_list.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/language/where.h"
 
@@ -57,6 +59,22 @@ std::vector<ActionDefinition> fault_kinds_on(const SubstrateLimits& substrate, c
   return possible;
 }
 
+// stop_api, and partition, delay and loss on the links to the API of the servers that fail over.
+void add_api_faults(const language::Vocabulary& vocabulary, std::vector<ActionDefinition>& kinds) {
+  using std::chrono::seconds;
+  std::vector<std::string> users;
+  for (const language::ComponentSpec& component : vocabulary.components) {
+    if (component.timing) users.push_back(component.name);
+  }
+  for (const char* const name : {"partition", "delay", "loss"}) {
+    ActionDefinition& kind = kinds.emplace_back(*find_fault(name));
+    kind.spec.only_for = users;
+    kind.random->parameters.push_back({.name = "to", .choices = {kKubernetesApi}});
+  }
+  const RandomParameter how{.name = "how", .choices = {"drop", "refuse"}};
+  kinds.emplace_back(*find_fault(kStopApi)).random = RandomRanges{seconds(4), seconds(12), seconds(15), 1, 6, {how}};
+}
+
 void keep_allowed(const ChaosPlanRequest& request, std::vector<ChaosComponent>& components,
                   std::vector<ActionDefinition>& kinds) {
   for (ChaosComponent& component : components) component.tolerates = std::min<std::int64_t>(component.tolerates, 1);
@@ -86,8 +104,8 @@ void remove_lacking(const std::vector<std::string>& lacks, std::vector<ChaosComp
 std::string to_yaml(const std::vector<DrawnFault>& faults) {
   std::string text = "[";
   for (const DrawnFault& fault : faults) {
-    text += fmt::format("{}{{at: {}, do: {}, target: {}", text.size() == 1 ? "" : ",\n", document::to_text(fault.at),
-                        fault.kind, fault.target);
+    text += fmt::format("{}{{at: {}, do: {}", text.size() == 1 ? "" : ",\n", document::to_text(fault.at), fault.kind);
+    if (!fault.target.empty()) text += ", target: " + fault.target;
     if (fault.length > Duration::zero()) text += fmt::format(", for: {}", document::to_text(fault.length));
     for (const auto& [name, value] : fault.parameters) text += fmt::format(", {}: {}", name, value);
     text += "}";
@@ -133,6 +151,11 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
                       .components = CHAMBER_TRY(components_of(stack, *substrate, vocabulary))};
   std::vector<ActionDefinition> kinds = fault_kinds_on(*substrate, vocabulary);
   remove_lacking(request.lacks, wanted.components);
+  if (request.api_faults) {
+    if (request.allows || !substrate->has(Capability::kApiLinks))
+      return fail(ErrorKind::kInput, "--api-faults needs a test cluster; use --on kind, or --on with a platform file");
+    add_api_faults(vocabulary, kinds);
+  }
   if (request.allows) keep_allowed(request, wanted.components, kinds);
   const ChaosSchedule schedule = CHAMBER_TRY(draw_schedule(wanted, kinds));
   asked.overrides.push_back("faults=" + to_yaml(schedule.faults));
@@ -184,7 +207,7 @@ language::Plan with_faults(const language::Plan& plan, const std::vector<std::si
   language::Plan smaller = plan;
   smaller.faults.clear();
   std::vector<Span> spans;
-  for (const std::size_t i : kept) {
+  for (const std::size_t i : language::with_needed_faults(plan.faults, kept)) {
     smaller.faults.push_back(plan.faults[i]);
     spans.push_back({*plan.faults[i].at, plan.faults[i].end()});
   }

@@ -24,6 +24,7 @@ struct ChaosPlanRequest {
   // For a platform that belongs to somebody else: which faults a component may get, on one node at a time. Null: all.
   std::function<bool(const std::string& kind, const std::string& component)> allows = nullptr;
   std::vector<std::string> lacks = {};  // components and roles that the platform does not have
+  bool api_faults = false;              // only on request, so that released seeds keep their plans
 };
 
 struct ChaosPlan {

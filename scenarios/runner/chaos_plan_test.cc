@@ -174,5 +174,22 @@ TEST(ChaosPlan, FollowsALongerTtlOfTheBuiltInStack) {
                                 "served_again identity.token within from 20 s to 80.0 s."));
 }
 
+TEST(ChaosPlan, HasFaultsOfTheApiOnlyOnRequest) {
+  ChaosPlanRequest asked = request();
+  asked.length = minutes(60);
+  asked.on = kKind;
+  EXPECT_THAT(describe(make(asked).value().schedule), testing::Not(HasSubstr("api")));
+  asked.api_faults = true;
+  const ChaosSchedule schedule = make(asked).value().schedule;
+  EXPECT_THAT(describe(schedule), testing::AllOf(HasSubstr("stop_api for"), HasSubstr("to kubernetes.api")));
+  for (const DrawnFault& stop : schedule.faults) {
+    if (stop.kind != "stop_api") continue;
+    const auto overlaps = [&](const DrawnFault& other) { return other.at <= stop.end() && stop.at <= other.end(); };
+    EXPECT_EQ(std::ranges::count_if(schedule.faults, overlaps), 1);
+  }
+  asked.on = kLocal;
+  EXPECT_THAT(make(asked).error().message(), HasSubstr("use --on kind"));
+}
+
 }  // namespace
 }  // namespace chamber

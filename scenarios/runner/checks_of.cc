@@ -6,16 +6,20 @@
 #include <utility>
 
 #include "harness/check/before_fault.h"
+#include "harness/check/events/event_notes.h"
 #include "harness/check/exemptions.h"
 #include "harness/check/recovery/nodes_recovered.h"
 #include "harness/check/recovery/service_restored.h"
+#include "harness/check/replicas/replicas_agree.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/rollback.h"
 #include "harness/check/service/driver_conduct.h"
 #include "harness/check/service/split_brain.h"
 #include "harness/check/violations.h"
 #include "harness/history/probe_reads.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/runner/nodes/crash_watch.h"
 #include "scenarios/words/invariants.h"
 
 namespace chamber {
@@ -147,6 +151,11 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
   for (const language::LoadEntry& entry : plan.load) {
     checks.push_back(unless_stopped(service_restored_check(*entry.name(), language::locks_expire_in(plan, entry))));
   }
+  std::set<std::string> replicated;
+  for (const language::ResolvedComponent& component : plan.stack.components) replicated.insert(component.name);
+  for (const language::LoadEntry& entry : plan.load) replicated.insert(*entry.workload);
+  for (const std::string& subject : replicated) checks.push_back(replicas_agree_check(subject));
+  checks.push_back(no_crash_check(panic_excuses(plan)));
   for (Check& check : checks) {
     for (const language::SkippedInvariant& skipped : plan.skip_invariants) {
       if (language::names_check(*skipped.check, check.name)) {
@@ -200,6 +209,8 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   }
   checks.push_back(split_brain_check());
   if (!plan.faults.empty()) {
+    if (std::ranges::any_of(plan.faults, language::has_trigger))
+      checks.push_back({kEventsSeenCheck, check_events_seen});
     checks.push_back({"faults proved", check_faults_proved});
     checks.push_back({"nodes recovered", check_nodes_recovered});
   } else {

@@ -3,10 +3,12 @@
 #include "chaos/fault.h"
 #include "chaos/faults/start_failure.h"
 #include "harness/base/eventually.h"
+#include "harness/check/events/event_notes.h"
 #include "harness/check/exemptions.h"
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/runner/affected_loads.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/words.h"
@@ -54,6 +56,10 @@ TargetContext target_context(Platform& platform) {
   return {platform.substrate().nodes(), [&platform](std::string_view role) { return platform.resolve(role); }};
 }
 
+TargetContext target_context(const InjectionContext& context, const std::vector<std::string>& event_nodes) {
+  return with_relative_targets(target_context(context.request.platform), context.board, event_nodes);
+}
+
 void FaultInjection::record(EventKind kind, const std::string& detail, Instant at) {
   context_.recorder.event(EventKind::kNote, kFaultNote, fault_note(index_, *entry_.kind, nodes_), at);
   context_.recorder.event(kind, subject_, detail, at);
@@ -81,26 +87,82 @@ void FaultInjection::not_completed(const Fault& fault, const Error& why, Instant
   found(broken);
 }
 
-Result<std::unique_ptr<Fault>> FaultInjection::make(Random& random) {
-  const Duration length = entry_.length ? **entry_.length : Duration::zero();
-  ActionRequest action{.name = *entry_.kind,
-                       .targets = nodes_,
-                       .length = length,
-                       .stop = request_.stop,
-                       .time_to_live = length + kTimeToLiveSlack};
-  for (const auto& [name, value] : entry_.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
+Result<ActionRequest> action_request(const language::FaultEntry& entry, const std::vector<std::string>& nodes,
+                                     const TargetContext& targets, Random& random, const std::stop_token& stop) {
+  const Duration length = entry.longest();
+  ActionRequest action{
+      .name = *entry.kind, .targets = nodes, .length = length, .stop = stop, .time_to_live = length + kTimeToLiveSlack};
+  for (const auto& [name, value] : entry.parameters.all()) action.values[name] = std::visit(ToActionValue{}, *value);
   if (effects_of(action.name).on_links && action.values.contains("to")) {
     const std::string to = CHAMBER_TRY(action.get<std::string>("to"));
-    action.others = CHAMBER_TRY(resolve_other_end(to, nodes_, target_context(request_.platform), random));
+    action.others = CHAMBER_TRY(resolve_other_end(to, nodes, targets, random));
   }
   action.seed = random.next();
+  return action;
+}
+
+Result<std::unique_ptr<Fault>> make_fault_or_action(const ActionRequest& action, Platform& platform) {
   const ActionDefinition* const fault = find_fault(action.name);
-  return fault == nullptr ? request_.platform.make_action(action) : fault->make(action, request_.platform);
+  return fault == nullptr ? platform.make_action(action) : fault->make(action, platform);
+}
+
+Result<std::unique_ptr<Fault>> FaultInjection::make(Random& random) {
+  const ActionRequest action =
+      CHAMBER_TRY(action_request(entry_, nodes_, target_context(context_, cue_.nodes()), random, request_.stop));
+  std::unique_ptr<Fault> prepared = cue_.prepared == nullptr ? nullptr : cue_.prepared->take(action);
+  if (prepared) return prepared;
+  return make_fault_or_action(action, request_.platform);
+}
+
+void FaultInjection::post(EventBoard::Kind kind) {
+  if (entry_.as) context_.board.post(kind, **entry_.as, nodes_);
+}
+
+void FaultInjection::record_seen(const language::Trigger& trigger, const Occurrence& event, const char* effect) {
+  const std::string what = fmt::format("{}{}{}", language::to_text(trigger), event.nodes.empty() ? "" : " on ",
+                                       fmt::join(event.nodes, ", "));
+  const std::string text = event_seen_text(now() - event.not_before, what, subject_ + " " + effect);
+  context_.recorder.event(EventKind::kNote, kEventSeenNote, text, event.seen);
+  context_.tell(text);
+}
+
+Result<void> FaultInjection::apply(Fault& fault, Random& random) {
+  if (entry_.until) {
+    until_.emplace(**entry_.until, request_.platform.substrate(), context_.board,
+                   target_context(context_, cue_.nodes()), random.fork("until"));
+    until_->find_nodes();  // before the fault moves a role
+  }
+  // Without `for`, apply() does all the work, which another fault may want to interrupt.
+  if (!entry_.length) post(EventBoard::Kind::kStartOf);
+  started_ = now();
+  CHAMBER_CHECK(fault.apply());
+  if (entry_.length) post(EventBoard::Kind::kStartOf);
+  if (entry_.when && cue_.event) record_seen(**entry_.when, *cue_.event, "was applied");
+  return {};
+}
+
+Instant FaultInjection::latest_end() const {
+  return entry_.within ? started_ + entry_.longest() : context_.time_of(entry_.end());
+}
+
+bool FaultInjection::wait_for_end(const std::optional<Occurrence>& event) {
+  if (event) {
+    if (!sleep_until(event->seen + (*entry_.until)->after.value_or(Duration::zero()), request_.stop)) return false;
+    record_seen(**entry_.until, *event, "ended");
+    return true;
+  }
+  if (!sleep_until(latest_end(), request_.stop)) return false;
+  if (until_) {
+    const std::string text = fmt::format("{} to end {}", until_->missed_text(entry_.longest()), subject_);
+    context_.recorder.event(EventKind::kNote, kEventMissedNote, text);
+    context_.tell(text);
+  }
+  return true;
 }
 
 Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& random, FaultOutcome& outcome) {
   nodes_ = nodes;
-  outcome.time_to_live = entry_.end() - *entry_.at + kTimeToLiveSlack;
+  outcome.time_to_live = entry_.longest() + kTimeToLiveSlack;
   auto made = make(random);
   if (!made) {
     not_done(made.error());
@@ -115,15 +177,17 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry_.kind);
   if (spec != nullptr && spec->only_observes)
     context_.recorder.event(EventKind::kNote, std::string(kOnlyObserves), subject_);
-  const Instant started = now();
-  if (const Result<void> applied = fault.apply(); !applied) {
-    not_completed(fault, applied.error(), started);
+  if (const Result<void> applied = apply(fault, random); !applied) {
+    not_completed(fault, applied.error(), started_);
     return {};
   }
-  record(EventKind::kFaultStart, "", started);
+  record(EventKind::kFaultStart, "", started_);
   context_.show(subject_, true);
   outcome.proof = prove_and_wait(fault, round_trip);
-  record(EventKind::kFaultUndo);
+  const std::map<std::string, std::string> notes = fault.notes();
+  const Instant undo_at = now();
+  for (const auto& [about, detail] : notes) context_.recorder.event(EventKind::kNote, about, detail, undo_at);
+  record(EventKind::kFaultUndo, "", undo_at);
   Result<std::string> undone = undo(fault);
   // When a team's own undo or a server's answer is the cause, the fault is not proven and the examination of the nodes
   // decides. On somebody else's platform a fault that may still be in place ends the run, as the harness's errors do.
@@ -143,6 +207,13 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
 
 std::string FaultInjection::prove_and_wait(Fault& fault, Duration round_trip) {
   const std::vector<NodeSpec>& all = request_.platform.substrate().nodes();
+  // The event can come during the proof.
+  std::optional<Occurrence> end_event;
+  std::jthread listening;
+  if (until_) {
+    const auto deadline = [this] { return latest_end() - (*entry_.until)->after.value_or(Duration::zero()); };
+    listening = std::jthread([this, deadline, &end_event] { end_event = until_->wait(deadline, request_.stop); });
+  }
   const auto proof = fault.prove(request_.stop);
   const Instant proven_at = now();
   record(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, proof ? *proof : proof.error().message());
@@ -151,7 +222,8 @@ std::string FaultInjection::prove_and_wait(Fault& fault, Duration round_trip) {
       context_.recorder.event(EventKind::kNote, std::string(kNoServerFor) + load, subject_);
   }
   tell(proof ? *proof : "not proven: " + proof.error().message());
-  const bool has_lasted = sleep_until(context_.time_of(entry_.end()), request_.stop);  // a stop ends the fault now
+  if (listening.joinable()) listening.join();
+  const bool has_lasted = wait_for_end(end_event);  // a stop ends the fault now
   if (!proof) return "";
   if (round_trip > Duration::zero()) {
     const std::string detail = injected_delay_text(round_trip, now() - proven_at);
@@ -182,6 +254,7 @@ Result<std::string> FaultInjection::undo(Fault& fault) {
       tell(std::string(kNotRecovered) + problem);
     return tl::unexpected(undone.error());
   }
+  post(EventBoard::Kind::kEndOf);
   // A server that has not started yet still gets its time to recover.
   if (!undone) context_.recorder.event(EventKind::kNote, "undoing " + subject_, undone.error().message());
   // A node that does not come back is for the checks to judge, not the end of the run.

@@ -9,6 +9,8 @@
 #include "chaos/target.h"
 #include "harness/base/random.h"
 #include "harness/history/recorder.h"
+#include "scenarios/runner/events/event_listener.h"
+#include "scenarios/runner/events/prepared_faults.h"
 #include "scenarios/runner/runner.h"
 
 namespace chamber {
@@ -18,18 +20,28 @@ struct InjectionContext {
   const RunRequest& request;
   Recorder& recorder;
   NodeStates& states;
+  EventBoard& board;
   std::function<Instant(Duration since_begin)> time_of;
   std::function<void(const std::string& text)> tell;
   std::function<void(const std::string& subject, bool is_on)> show;
 };
 
+// The result of the wait for `when`. Empty for other faults.
+struct FaultCue {
+  std::optional<Occurrence> event = {};
+  PreparedFaults* prepared = nullptr;
+
+  [[nodiscard]] std::vector<std::string> nodes() const { return event ? event->nodes : std::vector<std::string>(); }
+};
+
 class FaultInjection {
  public:
-  FaultInjection(const InjectionContext& context, std::size_t index)
+  FaultInjection(const InjectionContext& context, std::size_t index, FaultCue cue = {})
       : context_(context),
         request_(context.request),
         index_(index),
         entry_(request_.plan.faults[index]),
+        cue_(std::move(cue)),
         subject_(entry_.name()) {}
 
   // After NodeStates::begin(). Returns when the fault is undone and its nodes have recovered.
@@ -40,6 +52,13 @@ class FaultInjection {
  private:
   // kUnavailable and kInput mean that it cannot be done now.
   Result<std::unique_ptr<Fault>> make(Random& random);
+  // Tells the faults that wait for this one, and listens for `until`.
+  Result<void> apply(Fault& fault, Random& random);
+  void post(EventBoard::Kind kind);
+  [[nodiscard]] Instant latest_end() const;
+  // With the event of `until`, if it came. False after a stop.
+  bool wait_for_end(const std::optional<Occurrence>& event);
+  void record_seen(const language::Trigger& trigger, const Occurrence& event, const char* effect);
   // After an error of apply(), which was called at `started`.
   void not_completed(const Fault& fault, const Error& why, Instant started);
   // Until the fault's end. Returns the proof, or nothing.
@@ -54,10 +73,21 @@ class FaultInjection {
   const RunRequest& request_;
   std::size_t index_;
   const language::FaultEntry& entry_;
+  FaultCue cue_;
+  std::optional<EventListener> until_;
+  Instant started_;
   std::string subject_;
   std::vector<std::string> nodes_;
 };
 
 [[nodiscard]] TargetContext target_context(Platform& platform);
+// With the nodes of the fault's event and of earlier faults.
+[[nodiscard]] TargetContext target_context(const InjectionContext& context,
+                                           const std::vector<std::string>& event_nodes);
+
+// For the entry on these nodes. It resolves `to`.
+Result<ActionRequest> action_request(const language::FaultEntry& entry, const std::vector<std::string>& nodes,
+                                     const TargetContext& targets, Random& random, const std::stop_token& stop);
+Result<std::unique_ptr<Fault>> make_fault_or_action(const ActionRequest& action, Platform& platform);
 
 }  // namespace chamber

@@ -6,6 +6,9 @@
 #include "chaos/fault.h"
 #include "harness/base/eventually.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/events/event_notes.h"
+#include "scenarios/language/events/trigger.h"
+#include "scenarios/runner/events/event_watch.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -19,6 +22,8 @@ constexpr Duration kLeastHarm = std::chrono::seconds(1);
 // So long one that is done in a moment may be late.
 constexpr Duration kPatience = std::chrono::seconds(15);
 constexpr Duration kLook = milliseconds(200);
+// Asking the servers for a role takes time, so that starts this long before `after` is over.
+constexpr Duration kResolvedAhead = milliseconds(200);
 // A guard admits a fault at most so long before its start.
 constexpr Duration kAdmittedAhead = std::chrono::seconds(5);
 
@@ -53,11 +58,13 @@ FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Role
       context_{request,
                recorder,
                states_,
+               roles.board(),
                std::bind_front(&FaultSchedule::time_of, this),
                std::bind_front(&FaultSchedule::tell, this),
                std::bind_front(&FaultSchedule::show, this)} {
   outcomes_.resize(request.plan.faults.size());
   ends_.resize(request.plan.faults.size());
+  event_watch_ = watch_named_events(request.platform.substrate(), recorder);
   starter_ = std::jthread([this] { start_each(); });
 }
 
@@ -66,16 +73,19 @@ void FaultSchedule::start_each() {
   const auto& faults = request_.plan.faults;
   std::vector<std::size_t> order(faults.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return *faults[a].at < *faults[b].at; });
+  std::ranges::stable_sort(order, {}, [&](std::size_t index) { return *faults[index].at; });
   // A guard takes its time, so the clock stops for it. A random schedule keeps its length instead.
   const bool stops_for_guard = request_.guard != nullptr && !*request_.plan.within_tolerance;
   Admitted admitted;
+  std::map<std::size_t, std::function<Result<void>()>> due;  // by index
   for (std::size_t i = 0; i < order.size(); ++i) {
     const std::size_t index = order[i];
     if (!sleep_until(time_of(*faults[index].at), request_.stop)) break;
     running_.remove_if([](const Running& running) { return running.ended.load(); });
-    std::function<Result<void>()> work = [this, index] { return carry_out(request_.plan.faults[index], index); };
+    // All faults of this moment listen before the first of them can cause an event.
+    for (std::size_t j = i + due.size(); j < order.size() && *faults[order[j]].at == *faults[index].at; ++j)
+      due[order[j]] = work_for(order[j]);
+    std::function<Result<void>()> work = std::move(due.extract(index).mapped());
     if (stops_for_guard) {
       if (!admitted.contains(index)) stop_clock_for([&] { admit_ahead(std::span(order).subspan(i), admitted); });
       if (request_.stop.stop_requested()) break;
@@ -137,6 +147,7 @@ Duration FaultSchedule::postponed() const {
 Result<std::vector<FaultOutcome>> FaultSchedule::finish() {
   starter_.join();
   running_.clear();
+  event_watch_ = {};
   states_.stop_retries();
   for (const Result<void>& end : ends_) {
     if (!end) return tl::unexpected(end.error());
@@ -151,31 +162,49 @@ std::vector<std::string> FaultSchedule::under_way() const {
   return under_way_;
 }
 
-Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry& entry, std::size_t index) {
+Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry& entry, std::size_t index,
+                                                     const std::vector<std::string>& event_nodes) {
   Chosen chosen{.nodes = {}, .random = fault_random(request_.plan, index)};
   if (entry.target) {
-    chosen.nodes = CHAMBER_TRY(resolve_target(**entry.target, target_context(request_.platform), chosen.random));
+    chosen.nodes = CHAMBER_TRY(resolve_target(**entry.target, target_context(context_, event_nodes), chosen.random));
   }
   return chosen;
 }
 
 Instant FaultSchedule::latest_start(const language::FaultEntry& entry) const {
+  if (entry.within) return time_of(entry.latest_start());
   return time_of(entry.length ? entry.end() - kLeastHarm : *entry.at + kPatience);
 }
 
-Result<FaultSchedule::Chosen> FaultSchedule::choose(const language::FaultEntry& entry, std::size_t index) {
-  // Without a tolerance it waits only for the undo of a fault that ends at the same moment.
-  const bool may_wait = *request_.plan.within_tolerance;
+Result<FaultSchedule::Chosen> FaultSchedule::choose(const language::FaultEntry& entry, std::size_t index,
+                                                    const FaultCue& cue) {
+  // Otherwise it waits only for a fault that starts or ends at the same moment.
+  const bool may_wait = *request_.plan.within_tolerance || entry.within;
   const Instant latest = may_wait ? latest_start(entry) : now() + kLeastHarm;
   const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry.kind);
   const language::FaultEffects effects = spec == nullptr ? language::FaultEffects() : spec->effects;
   while (true) {
-    Result<Chosen> chosen = resolve(entry, index);
-    if (!chosen && !may_wait) return chosen;
+    Result<Chosen> chosen = resolve(entry, index, cue.nodes());
+    if (!chosen && !may_wait && language::relative_targets_of(entry).empty()) return chosen;
+    if (cue.event && !sleep_until(cue.event->seen + entry.delay(), request_.stop))
+      return fail(ErrorKind::kInterrupted, "the run was stopped");
     const Result<void> begun = chosen ? states_.begin(index, chosen->nodes, effects) : tl::unexpected(chosen.error());
     if (begun) return chosen;
     if (now() >= latest || !sleep_until(now() + kLook, request_.stop)) return tl::unexpected(begun.error());
   }
+}
+
+void FaultSchedule::post_recoveries(const language::FaultEntry& ended) {
+  const std::lock_guard lock(mutex_);
+  if (ended.as) {
+    if (const auto removal = context_.board.first_since(begin_, EventBoard::Kind::kEndOf, **ended.as))
+      recovering_[**ended.as] = removal->nodes;
+  }
+  std::erase_if(recovering_, [this](const auto& fault) {
+    if (!states_.have_recovered(fault.second)) return false;
+    context_.board.post(EventBoard::Kind::kRecoveryFrom, fault.first, fault.second);
+    return true;
+  });
 }
 
 void FaultSchedule::tell(const std::string& text) {
@@ -192,20 +221,68 @@ void FaultSchedule::show(const std::string& subject, bool is_on) {
   }
 }
 
-Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::size_t index) {
-  Result<Chosen> chosen = choose(entry, index);
+std::function<Result<void>()> FaultSchedule::work_for(std::size_t index) {
+  const language::FaultEntry& entry = request_.plan.faults[index];
+  if (!entry.when) return [this, &entry, index] { return carry_out(entry, index); };
+  EventListener listener(**entry.when, request_.platform.substrate(), context_.board, target_context(context_, {}),
+                         fault_random(request_.plan, index).fork("when"), time_of(*entry.at));
+  return [this, index, listener]() mutable { return await_event(index, listener); };
+}
+
+// One for each node that the event can come from, if the fault depends on that node.
+std::vector<ActionRequest> FaultSchedule::candidates(std::size_t index) {
+  const language::FaultEntry& entry = request_.plan.faults[index];
+  std::set<std::vector<std::string>> sources;
+  for (const language::RelativeTarget& target : language::relative_targets_of(entry)) {
+    for (const NodeSpec& node : request_.platform.substrate().nodes()) {
+      if (target.fault.empty() && node.component == target.component) sources.insert(std::vector{node.name});
+    }
+  }
+  if (sources.empty()) sources.emplace();
+  std::vector<ActionRequest> requests;
+  for (const std::vector<std::string>& source : sources) {
+    Result<Chosen> chosen = resolve(entry, index, source);
+    if (!chosen) continue;  // the target may exist only after the event
+    auto request =
+        action_request(entry, chosen->nodes, target_context(context_, source), chosen->random, request_.stop);
+    if (request) requests.push_back(std::move(*request));
+  }
+  return requests;
+}
+
+Result<void> FaultSchedule::await_event(std::size_t index, EventListener& listener) {
+  const language::FaultEntry& entry = request_.plan.faults[index];
+  std::unique_ptr<PreparedFaults> prepared;
+  if (effects_of(*entry.kind).on_links) {
+    prepared = std::make_unique<PreparedFaults>(
+        [this, index] { return candidates(index); },
+        [this](const ActionRequest& action) { return make_fault_or_action(action, request_.platform); });
+  }
+  const Duration last = entry.latest_start() - entry.delay();
+  const FaultCue cue{listener.wait([&] { return time_of(last); }, request_.stop), prepared.get()};
+  if (cue.event && sleep_until(cue.event->seen + entry.delay() - kResolvedAhead, request_.stop))
+    return carry_out(entry, index, cue);
+  if (request_.stop.stop_requested()) return {};
+  const std::string missed = listener.missed_text(last - *entry.at);
+  recorder_.event(EventKind::kNote, kEventMissedNote, fmt::format("{} to start {}", missed, entry.name()));
+  return inject(index, fail(ErrorKind::kTimeout, "{}", missed), context_);
+}
+
+Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::size_t index, const FaultCue& cue) {
+  Result<Chosen> chosen = choose(entry, index, cue);
   if (!chosen && *request_.plan.within_tolerance) {
     recorder_.event(EventKind::kNote, "skipped " + entry.name(), chosen.error().message());
     tell(fmt::format("skipped {}: {}", entry.name(), chosen.error().message()));
     return {};
   }
-  return inject(index, admit(entry, std::move(chosen), latest_start(entry)), context_);
+  return inject(index, admit(entry, std::move(chosen), latest_start(entry)), context_, cue);
 }
 
-Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context) {
+Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context,
+                                   const FaultCue& cue) {
   const language::FaultEntry& entry = request_.plan.faults[index];
   outcomes_[index].name = entry.name();
-  FaultInjection injection(context, index);
+  FaultInjection injection(context, index, cue);
   if (!admitted) {
     injection.not_done(admitted.error());
     return {};
@@ -213,6 +290,7 @@ Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, c
   roles_.fault_begins(entry, admitted->nodes);
   Result<void> ended = injection.run(admitted->nodes, admitted->random, outcomes_[index]);
   roles_.fault_ends(entry);
+  post_recoveries(entry);
   if (request_.guard != nullptr) request_.guard->release(entry);
   return ended;
 }

@@ -1,4 +1,4 @@
-// Starts the faults of a plan at their times, each in its own thread, and resolves their targets.
+// Starts the faults of a plan at their times or on their events, each in its own thread, and resolves their targets.
 #pragma once
 
 #include <atomic>
@@ -60,14 +60,22 @@ class FaultSchedule {
   // When the scenario's clock shows this time, unless it is stopped before.
   [[nodiscard]] Instant time_of(Duration since_begin) const { return begin_ + postponed() + since_begin; }
   void stop_clock_for(const std::function<void()>& work);
-  Result<void> carry_out(const language::FaultEntry& entry, std::size_t index);
-  Result<void> inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context);
+  // For the fault's own thread. A fault with `when` listens from this call on.
+  std::function<Result<void>()> work_for(std::size_t index);
+  Result<void> await_event(std::size_t index, EventListener& listener);
+  std::vector<ActionRequest> candidates(std::size_t index);
+  Result<void> carry_out(const language::FaultEntry& entry, std::size_t index, const FaultCue& cue = {});
+  Result<void> inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context,
+                      const FaultCue& cue = {});
   // After this a fault that has to wait is not worth starting.
   [[nodiscard]] Instant latest_start(const language::FaultEntry& entry) const;
   // Resolved anew at each call, with the same draws.
-  Result<Chosen> resolve(const language::FaultEntry& entry, std::size_t index);
+  Result<Chosen> resolve(const language::FaultEntry& entry, std::size_t index,
+                         const std::vector<std::string>& event_nodes);
   // Waits until the nodes can take the fault, and enters it in their states.
-  Result<Chosen> choose(const language::FaultEntry& entry, std::size_t index);
+  Result<Chosen> choose(const language::FaultEntry& entry, std::size_t index, const FaultCue& cue = {});
+  // After each fault, since the last one on a node recovers it for the earlier ones too.
+  void post_recoveries(const language::FaultEntry& ended);
   void tell(const std::string& text);
   void show(const std::string& subject, bool is_on);
 
@@ -79,12 +87,14 @@ class FaultSchedule {
   InjectionContext context_;
   mutable std::mutex mutex_;
   std::vector<std::string> under_way_;
+  std::map<std::string, std::vector<std::string>> recovering_;  // the nodes of removed faults, by `as`
   mutable std::mutex clock_mutex_;
   Duration postponed_{};
   std::optional<Instant> stopped_since_;
   std::vector<FaultOutcome> outcomes_;
   std::vector<Result<void>> ends_;
   std::list<Running> running_;
+  std::jthread event_watch_;
   std::jthread starter_;  // after what it uses
 };
 

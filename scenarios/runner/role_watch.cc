@@ -5,6 +5,7 @@
 #include "chaos/fault.h"
 #include "harness/base/eventually.h"
 #include "harness/check/roles.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -27,7 +28,7 @@ std::vector<Event> RoleTracker::see(RolePoll poll, const std::set<std::string>& 
   std::vector<Event> events;
   if (!may_be_kept && holders_ != poll.holders) {
     events.push_back({now(), EventKind::kRoleChange, role_, list(poll.holders)});
-    holders_ = poll.holders;
+    note_holders(poll.holders);
   }
   if (silent_ != poll.silent) {
     events.push_back({now(), EventKind::kNote, std::string(kUnansweredPoll) + role_,
@@ -37,7 +38,20 @@ std::vector<Event> RoleTracker::see(RolePoll poll, const std::set<std::string>& 
   return events;
 }
 
+void RoleTracker::note_holders(const std::vector<std::string>& holders) {
+  for (const std::string& node : holders) {
+    if (holders_ && std::ranges::count(last_holders_, node) == 0) successors_.push_back(node);
+  }
+  holders_ = holders;
+  if (!holders.empty()) last_holders_ = holders;
+}
+
 RoleWatch::RoleWatch(Platform& platform, Recorder& recorder, const language::Plan& plan) : recorder_(recorder) {
+  for (const language::FaultEntry& fault : plan.faults) {
+    for (const auto& trigger : language::triggers_of(fault)) {
+      if (trigger->kind == EventBoard::Kind::kRole) awaited_.insert(trigger->subject);
+    }
+  }
   for (const language::TargetSpec& role : language::standard_vocabulary().targets) {
     Component* const component = platform.component_of(role.component);
     if (!role.is_role || component == nullptr) continue;
@@ -77,12 +91,14 @@ void RoleWatch::watch(Component& component, const std::string& role, bool is_at_
   Instant due;
   do {
     const bool is_quiet = is_calm();
-    if (now() < due && (!is_at_stake || (is_quiet && tracker.has_one_holder()))) continue;
+    if (now() < due && !awaited_.contains(role) && (!is_at_stake || (is_quiet && tracker.has_one_holder()))) continue;
     Result<RolePoll> poll = component.poll(role);
     due = now() + (is_quiet && !is_at_stake ? 2 * kSeldom : kSeldom);
     if (!poll) continue;  // an error of chamber's says nothing about the nodes
     for (const Event& event : tracker.see(*std::move(poll), faulted_nodes()))
       recorder_.event(event.kind, event.subject, event.detail);
+    if (auto successors = tracker.take_successors(); !successors.empty())
+      board_.post(EventBoard::Kind::kRole, role, std::move(successors));
   } while (sleep_until(now() + kOften, stop));
 }
 

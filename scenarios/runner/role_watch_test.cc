@@ -80,5 +80,16 @@ TEST_F(PolledRole, ASuccessorThatFallsSilentIsNoPass) {
   EXPECT_EQ(changed(), Judgement::kInconclusive);
 }
 
+TEST_F(PolledRole, OnlyAnotherNodeIsASuccessor) {
+  start("kill a");
+  see(2000, {});
+  see(3000, {{"a"}});
+  EXPECT_TRUE(tracker_.take_successors().empty());
+  see(4000, {{"a", "b"}});
+  EXPECT_EQ(tracker_.take_successors(), std::vector<std::string>{"b"});
+  see(5000, {{"b"}});
+  EXPECT_TRUE(tracker_.take_successors().empty());
+}
+
 }  // namespace
 }  // namespace chamber

@@ -26,6 +26,7 @@
 #include "scenarios/runner/clock_watch.h"
 #include "scenarios/runner/disk_watch.h"
 #include "scenarios/runner/fault_schedule.h"
+#include "scenarios/runner/nodes/crash_watch.h"
 #include "scenarios/runner/nodes/final_examination.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
@@ -195,8 +196,9 @@ class Run {
     if (!sleep_until(now() + *plan_.settle, request_.stop)) return {};
     disks.finish();
     alerts.finish();
-    loads_without_server_ = record_final_examination(request_, *recorder_, healing_time_, faults.given_up());
+    examination_ = record_final_examination(request_, *recorder_, healing_time_, faults.given_up());
     if (request_.stop.stop_requested()) return {};
+    for (const auto& observer : observers) observer->examined(examination_.healthy_nodes);
     request_.progress("final", "running the final reads");
     CHAMBER_CHECK(read_at_last());
     for (const auto& observer : observers) CHAMBER_CHECK(observer->finish());
@@ -212,13 +214,15 @@ class Run {
         if (auto observer = CHAMBER_TRY(start(request))) observers.push_back(std::move(observer));
       }
     }
+    // Somebody else's platform has no logs here, and its pods may restart for reasons of its own.
+    if (request_.guard == nullptr) observers.push_back(watch_crashes(request));
     return observers;
   }
 
   Result<void> read_at_last() {
     return side_by_side(parts_, [this](Part& part) -> Result<void> {
       load::Session session(recorder_.get(), part.workload->name(), numbers_);
-      const bool has_server = std::ranges::count(loads_without_server_, *part.entry->name()) == 0;
+      const bool has_server = std::ranges::count(examination_.loads_without_server, *part.entry->name()) == 0;
       const auto finished =
           part.workload->finish(session, request_.stop, Deadline::in(has_server ? kFinish : kFinishWithoutServer));
       // Without its last look the checks have no end to judge by, and say so themselves.
@@ -268,7 +272,7 @@ class Run {
   std::unique_ptr<Recorder> recorder_;
   Duration healing_time_{};
   Result<NamedBudgets> budgets_before_;
-  std::vector<std::string> loads_without_server_;
+  FinalExamination examination_;
   RunOutcome outcome_;
 };
 

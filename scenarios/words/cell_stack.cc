@@ -63,6 +63,7 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   chamber::Stack cell;
   cell.profile = *stack.profile;
   cell.kubernetes_nodes = static_cast<int>(*stack.kubernetes_nodes);
+  if (stack.kubernetes_zones) cell.kubernetes_zones = static_cast<int>(**stack.kubernetes_zones);
   if (stack.kubernetes_version) cell.versions["kubernetes"] = **stack.kubernetes_version;
   for (const ResolvedComponent& component : stack.components) CHAMBER_CHECK(add_instance(component, files, cell));
   for (auto& [name, instance] : cell.instances) {

@@ -49,6 +49,7 @@ inline constexpr bool kOfService = true;
 [[nodiscard]] std::vector<CheckWord> safety_checks();
 [[nodiscard]] std::vector<CheckWord> service_checks();
 [[nodiscard]] std::vector<CheckWord> fault_checks();
+[[nodiscard]] CheckWord replication_lag_word();
 
 // Parameters that several checks share, each with what reads it.
 [[nodiscard]] ParameterSpec when_parameter();

@@ -69,6 +69,9 @@ Result<std::vector<Check>> roles_changed(const CheckRequest& request) {
   } else {
     limit_by_budget(request, options);
   }
+  for (std::size_t i = 0; i < request.plan.faults.size(); ++i) {
+    if (request.plan.faults[i].until) options.ended_by_events.push_back(i);
+  }
   options.election = std::max(election_time(request), options.within.value_or(Duration::zero()));
   return std::vector<Check>{
       {request.name(), [options](const History& history) { return check_roles_changed(history, options); }, true}};
@@ -202,6 +205,7 @@ std::vector<CheckWord> fault_checks() {
            filled_data},
           alerted_word(),
           lost_since_word(),
+          replication_lag_word(),
           passes_word()};
 }
 

@@ -45,6 +45,15 @@ Invariant make_invariant(const std::string& kind, const WorkloadDefinition& work
   return invariant;
 }
 
+// Linearizability includes lost writes, so a stack that never guarantees it needs a check for those.
+std::vector<std::string> invariant_kinds(const WorkloadDefinition& workload, const LoadEntry& load, const Plan& plan) {
+  std::vector<std::string> kinds = workload.spec.invariants;
+  if (std::ranges::count(kinds, "linearizable") == 0 || std::ranges::count(kinds, "no_lost_acks") > 0) return kinds;
+  const Invariant strongest = make_invariant("linearizable", workload, load, plan);
+  if (!strongest.not_guaranteed.empty() && !strongest.holds_between_faults) kinds.emplace_back("no_lost_acks");
+  return kinds;
+}
+
 // A listed check has the scenario's own limits. It does not replace an invariant that it only reports on, or that has a
 // stronger isolation level.
 bool replaces(const CheckEntry& listed, const CheckEntry& invariant) {
@@ -64,7 +73,7 @@ std::vector<Invariant> invariants_of(const Plan& plan) {
   for (const LoadEntry& load : plan.load) {
     const WorkloadDefinition* const workload = find_workload(*load.workload);
     if (workload == nullptr) continue;  // the runner refuses such a plan
-    for (const std::string& kind : workload->spec.invariants) {
+    for (const std::string& kind : invariant_kinds(*workload, load, plan)) {
       Invariant invariant = make_invariant(kind, *workload, load, plan);
       const auto replaces_it = [&](const CheckEntry& listed) { return replaces(listed, invariant.check); };
       if (std::ranges::none_of(plan.checks, replaces_it)) invariants.push_back(std::move(invariant));

@@ -80,6 +80,50 @@ TEST(ServerSettings, MistakesForPostgresPointAtTheMap) {
   }
 }
 
+TEST(ServerSettings, QuorumModeAndTagsExcuseNoLoss) {
+  for (const char* const setting : {"patroni_config.synchronous_mode=quorum", "patroni_config.synchronous_node_count=2",
+                                    "tags.postgres-1.nosync=true"})
+    EXPECT_EQ(excuse_for_lost_acks(setting), "") << setting;
+}
+
+TEST(ServerSettings, MistakesInPatronisModesAndTags) {
+  EXPECT_THAT(refusal_of("tags: {postgres-3: {nosync: true}}"),
+              testing::StartsWith("own.yaml:8:30: tags.postgres-3 is not a node"));
+  for (const auto& [written, message] : std::map<std::string, std::string>{
+           {"patroni_config: {synchronous_mode: most}", "true, false or quorum"},
+           {"patroni_config: {synchronous_mode: quorum}, patroni: 3.3.0", "needs Patroni 4.0"},
+           {"patroni_config: {synchronous_mode: quorum}, patroni: 4.0.0, replication: strict", "accepted"},
+           {"patroni_config: {synchronous_mode: quorum}, replication: asynchronous", "contradicts"},
+           {"tags: {postgres-1: nosync}", "must be a map"},
+           {"tags: {postgres-1: {no_sync: true}}", "did you mean \"nosync\"?"},
+           {"tags: {postgres-1: {nosync: 'false'}}", "must be true or false"},
+           {"tags: {postgres-1: {failover_priority: 2}}, patroni: 3.1.2", "needs Patroni 3.2"},
+           {"tags: {postgres-1: {sync_priority: 2}}, patroni: 4.0.5", "needs Patroni 4.1"},
+           {"tags: {postgres-1: {failover_priority: 2, nofailover: true}}", "contradicts nofailover"},
+           {"tags: {postgres-1: {failover_priority: 0, nofailover: true}}", "accepted"},
+           {"tags: {postgres-1: {replicatefrom: vault-0}}", "must be one of postgres-0"},
+           {"tags: {postgres-1: {replicatefrom: postgres-2}, postgres-2: {replicatefrom: postgres-1}}", "loop"},
+           {"tags: {postgres-1: {replicatefrom: postgres-0}, postgres-2: {replicatefrom: postgres-1}}", "accepted"},
+           {"tags: {postgres-0.nofailover: true, postgres-1.nofailover: true, postgres-2.nofailover: true}",
+            "allow it for one"},
+           {"tags: {postgres-1: {nosync: true}}, patroni_config: {synchronous_node_count: 2}", "needs 2"},
+           {"tags: {postgres-1: {nosync: true}}, manager: cloudnative-pg", "tags is a setting of Patroni"}}) {
+    EXPECT_THAT(refusal_of(written), testing::HasSubstr(message)) << written;
+  }
+}
+
+TEST(ServerSettings, MistakesForPgBouncerPointAtTheMap) {
+  for (const auto& [written, message] :
+       std::map<std::string, std::string>{{"tcp_user_timeout: 3000", "accepted"},
+                                          {"auth_type: trust", "own.yaml:8:30: config.auth_type is set by chamber"},
+                                          {"databases: {app: x}", "is not a key of the section"},
+                                          {"default_pool_size: 5", "the setting `pool_size`"},
+                                          {R"(server_check_query: "x\n%include y")", "one line of text"}}) {
+    const auto plan = plan_with_stack("  pooler: {nodes: 1, config: {" + written + "}}\n  postgres: 3\n");
+    EXPECT_THAT(plan ? "accepted" : plan.error().message(), testing::HasSubstr(message)) << written;
+  }
+}
+
 TEST(ServerSettings, MistakesForVaultPointAtTheMap) {
   EXPECT_EQ(refusal_of("fsync: true", "{config: {api_addr: x}}"),
             "own.yaml:9:19: config.api_addr is set by chamber; remove it");

@@ -2,7 +2,9 @@
 #include <mutex>
 
 #include "chaos/fault.h"
+#include "fixtures/platform/failover/failover_steps.h"
 #include "fixtures/registry/registry.h"
+#include "harness/cell/target_list.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -18,9 +20,21 @@ void add_targets_of_any(const ComponentSpec& component, std::vector<TargetSpec>&
   all.push_back({name + ".majority", name, "The smallest majority of the nodes, chosen by the run's seed.", 3});
 }
 
+void add_named_events(Vocabulary& words) {
+  for (const ComponentSpec& component : words.components) {
+    if (component.declaration) continue;
+    if (const auto events = events_of_component(component.name)) {
+      words.events.insert(words.events.end(), events->begin(), events->end());
+    } else {
+      words.events_problem = events.error().message();
+    }
+  }
+}
+
 Vocabulary collect_words() {
   Vocabulary words;
-  words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."}};
+  words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."},
+                   {kKubernetesApi, "", "The Kubernetes API's end of the links. Only `to` accepts it."}};
   for (const ActionDefinition& fault : fault_definitions()) {
     FaultSpec& spec = words.faults.emplace_back(fault.spec);
     if (spec.fits != nullptr) spec.only_for = components_that(spec.fits);
@@ -35,6 +49,7 @@ Vocabulary collect_words() {
   }
   for (const ComponentSpec& component : words.components) add_targets_of_any(component, words.targets);
   for (const CheckWord& word : check_words()) words.checks.push_back(word.spec);
+  add_named_events(words);
   return words;
 }
 

@@ -89,5 +89,27 @@ TEST(Where, OnKindTheLoadsOwnLinksAreLeftAlone) {
               HasSubstr("the fault loss to clients: "));
 }
 
+TEST(Where, OnKindNodesAreWipedButNotReplaced) {
+  EXPECT_EQ(why_not_on_kind("{at: 1s, do: wipe, target: vault.leader, for: 5s}"), "");
+  EXPECT_THAT(why_not_on_kind("{at: 1s, do: replace, target: vault.leader, for: 5s}"), HasSubstr("only on local"));
+}
+
+TEST(Where, AWipeNeedsAVolumeAndAReplacementAnotherNode) {
+  const auto mistake = [](const std::string& kind, const std::string& target) {
+    const std::string text = fmt::format(
+        "about: tried\nstack: {{vault: 3, postgres: 1}}\nload: [{{workload: vault.register, rate: 5/s}}]\n"
+        "faults: [{{at: 1s, do: {}, target: {}, for: 5s}}]\nduration: 20s\nchecks: [{{linearizable: "
+        "vault.register}}]\n",
+        kind, target);
+    const auto plan = make_plan({.file = "scenarios/latency/tried.yaml", .text = text}, standard_vocabulary());
+    return plan ? "" : plan.error().message();
+  };
+  EXPECT_THAT(mistake("wipe", "loadbalancer.one"), HasSubstr("wipe applies to nodes of"));
+  for (const char* const target : {"vault.all", "postgres.primary", "[vault-0, vault-1, vault-2]"}) {
+    EXPECT_THAT(mistake("replace", target), HasSubstr("replace needs another node of")) << target;
+    EXPECT_EQ(mistake("wipe", target), "") << target;
+  }
+}
+
 }  // namespace
 }  // namespace chamber::language

@@ -79,6 +79,11 @@ struct HostReading {
   Duration over{};
 };
 
+struct HostPlace {
+  std::string zone;  // empty: it has no zone label
+  bool is_control_plane = false;
+};
+
 // The Kubernetes nodes, by their names in Kubernetes (Pods::host_of). What is done to one ends by
 // itself after `time_to_live`, whatever becomes of the caller; undoing what has ended is no error.
 class Hosts {
@@ -86,6 +91,7 @@ class Hosts {
   virtual ~Hosts() = default;
   // The cell's nodes that are on it.
   virtual Result<std::vector<std::string>> nodes_on(const std::string& host) = 0;
+  virtual Result<HostPlace> place_of(const std::string& host) = 0;
   // From now on no pod is put on it.
   virtual Result<void> cordon(const std::string& host, Duration time_to_live) = 0;
   virtual Result<void> uncordon(const std::string& host) = 0;
@@ -104,6 +110,20 @@ class Hosts {
   virtual Links& links() = 0;
   // That each of them listens on by itself, for Links::connect_time().
   [[nodiscard]] virtual std::uint16_t port() const = 0;
+};
+
+// The API server, as everybody but the harness sees it.
+class ApiServer {
+ public:
+  static constexpr std::uint16_t kServicePort = 443;  // for Links::connect_time() to kKubernetesApi
+  enum class Outage { kDrops, kRefuses };
+
+  virtual ~ApiServer() = default;
+  // One at a time. It ends by itself after `time_to_live`, whatever becomes of the caller.
+  virtual Result<void> stop(Outage how, Duration time_to_live) = 0;
+  virtual Result<void> resume() = 0;
+  // As Links::connect_time(), to the address that the kubelets and the controller manager use.
+  virtual Result<Duration> connect_time(Deadline deadline) = 0;
 };
 
 // What keeps pods apart.

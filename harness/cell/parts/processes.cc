@@ -60,6 +60,10 @@ Result<std::unique_ptr<std::istream>> Files::open_file(std::string_view node, st
   return std::make_unique<std::istringstream>(std::move(text));
 }
 
+Result<std::vector<std::string>> Files::data_directories(std::string_view node) {
+  return cannot("reach the volumes of", node);
+}
+
 Result<ExecResult> Commands::exec(std::string_view node, const ProcessSpec&, std::string_view, Deadline) {
   return cannot("run a command in", node);
 }

@@ -66,6 +66,8 @@ class Files {
   // For a file that may be too large for memory. kUnavailable when it does not exist.
   [[nodiscard]] virtual Result<std::unique_ptr<std::istream>> open_file(std::string_view node,
                                                                         std::string_view path) const;
+  // The node's data volumes as this process sees them, and the directories in them that the node mounts separately.
+  virtual Result<std::vector<std::string>> data_directories(std::string_view node);
 };
 
 class Commands {

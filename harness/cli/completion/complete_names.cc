@@ -205,7 +205,7 @@ const std::map<std::string_view, Lister>& listers() {
       {"WORKLOAD", [](const NamesRequest&) { return words({"workloads"}); }},
       {"WORD",
        [](const NamesRequest&) {
-         return words({"workloads", "faults", "checks", "components", "targets", "budgets"});
+         return words({"workloads", "faults", "checks", "components", "targets", "budgets", "events"});
        }},
       {"PHASE", always({std::string(kPhaseBootstrap), std::string(kPhaseVaultInit), std::string(kPhaseSecrets),
                         std::string(kPhaseApplications)})},
@@ -214,7 +214,7 @@ const std::map<std::string_view, Lister>& listers() {
        always({"read-uncommitted", "read-committed", "repeatable-read", "serializable", "strict-serializable"})},
       {"FORMAT", always({"jsonl", "edn", "binary"})},
       {"LAYOUT", always({"table", "json", "github", "gitlab"})},
-      {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets"})},
+      {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets", "events"})},
       {"SCHEMA", always({"scenario", "part", "service", "matrix", "environments", "gate", "result", "matrix-result",
                          "gate-result"})},
       {"CI", always({"github", "gitlab"})},

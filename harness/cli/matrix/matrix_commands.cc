@@ -115,19 +115,6 @@ Result<int> number_of(std::string_view text, int least, const std::string& what)
   return fail(ErrorKind::kInput, "{} is '{}'; expected a number from {}", what, text, least);
 }
 
-struct ShardOf {
-  int shard;
-  int of;
-};
-Result<ShardOf> shard_of(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return fail(ErrorKind::kInput, "--shard is '{}'; write it like 2/5", text);
-  const ShardOf shard{CHAMBER_TRY(number_of(text.substr(0, slash), 1, "--shard")),
-                      CHAMBER_TRY(number_of(text.substr(slash + 1), 1, "--shard"))};
-  if (shard.shard > shard.of) return fail(ErrorKind::kInput, "--shard is {}; there are only {}", text, shard.of);
-  return shard;
-}
-
 // Exit code 4, as a run of the matrix would have, when a case cannot run.
 Result<int> check_plan(const matrix::Plan& made, const CommonOptions& common) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
@@ -362,6 +349,15 @@ Result<int> merge(const MatrixOptions& options) {
 }
 
 }  // namespace
+
+Result<ShardOf> shard_of(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return fail(ErrorKind::kInput, "--shard is '{}'; write it like 2/5", text);
+  const ShardOf shard{CHAMBER_TRY(number_of(text.substr(0, slash), 1, "--shard")),
+                      CHAMBER_TRY(number_of(text.substr(slash + 1), 1, "--shard"))};
+  if (shard.shard > shard.of) return fail(ErrorKind::kInput, "--shard is {}; there are only {}", text, shard.of);
+  return shard;
+}
 
 Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name) {
   MatrixOptions options;

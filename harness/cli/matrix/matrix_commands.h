@@ -52,6 +52,13 @@ int matrix_merge_command(const MatrixOptions& options);
 // What the pods of `chamber matrix job` run; nothing when the words are another command.
 [[nodiscard]] std::optional<int> matrix_shard_command(const std::vector<std::string>& words);
 
+struct ShardOf {
+  int shard;
+  int of;
+};
+// The value of --shard, such as 2/5.
+[[nodiscard]] Result<ShardOf> shard_of(const std::string& text);
+
 // The servers that the matrix needs beyond those of a plain `chamber servers get`: "prometheus", "vault@1.21.1".
 [[nodiscard]] Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name);
 

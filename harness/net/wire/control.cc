@@ -184,12 +184,19 @@ void Loop::expire_rules() {
 void Loop::apply_rules() {
   for (const std::unique_ptr<Node>& sender : nodes_) {
     for (LinkState& on : sender->links) {
-      LinkRule effective;
+      std::map<std::uint16_t, LinkRule> by_port{{0, {}}};
       for (const ActiveRule& active : rules_) {
-        if (active.links.matches(on.stats.from, on.stats.to)) effective = compose(effective, active.rule);
+        if (!active.links.matches(on.stats.from, on.stats.to)) continue;
+        by_port[active.rule.port] = compose(by_port[active.rule.port], active.rule);
       }
-      // A rule elsewhere must not empty this link's queue.
-      if (effective != on.link.rule()) on.link.set_rule(effective);
+      std::erase_if(on.port_links, [&](const auto& entry) { return !by_port.contains(entry.first); });
+      for (const auto& [port, effective] : by_port) {
+        if (port != 0)
+          on.port_links.try_emplace(port, random_.fork(fmt::format("{}>{}:{}", on.stats.from, on.stats.to, port)));
+        Link& link = port == 0 ? on.link : on.port_links.at(port);
+        // A rule elsewhere must not empty this link's queue.
+        if (effective != link.rule()) link.set_rule(effective);
+      }
     }
   }
 }

@@ -2,6 +2,7 @@
 // is still to be done, then the Ethernet frame. TAP devices and packet sockets exchange exactly these bytes.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -78,6 +79,18 @@ inline void set_offload(Bytes frame, const OffloadHeader& header) {
   if (mac[0] != 0x02 || mac[1] != 0x00) return false;
   address.value = load32(mac + 2);
   return true;
+}
+
+// The source and the destination port of an IPv4 frame. Zeroes if it has no TCP or UDP header.
+using FramePorts = std::array<std::uint16_t, 2>;
+[[nodiscard]] inline FramePorts ports_of(ConstBytes frame) {
+  constexpr std::size_t kShortestHeader = 20;
+  const ConstBytes ip = frame.subspan(kIpAt);
+  if (ip.size() < kShortestHeader || (ip[9] != kProtocolTcp && ip[9] != kProtocolUdp)) return {};
+  const std::size_t header = std::size_t{4} * (ip[0] & 0x0fU);
+  const bool is_later_fragment = (load16(&ip[6]) & 0x1fffU) != 0;
+  if (is_later_fragment || header < kShortestHeader || ip.size() < header + 4) return {};
+  return {load16(&ip[header]), load16(&ip[header + 2])};
 }
 
 // What Ethernet would carry of it: without the offload header.

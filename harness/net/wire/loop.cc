@@ -136,19 +136,25 @@ void Loop::answer_arp(Node& node, Bytes frame) {
   if (capture_) record(node, Capture::Direction::kInbound, frame);
 }
 
+bool Loop::LinkState::any(ConstBytes frame, bool (Link::*property)() const) const {
+  return (link.*property)() || std::ranges::any_of(port_links, [&](const auto& entry) {
+           return (entry.second.*property)() && std::ranges::count(ports_of(frame), entry.first) > 0;
+         });
+}
+
 void Loop::forward(LinkIndex index, Bytes frame) {
   LinkState& on = state(index);
   ++on.stats.frames;
   on.stats.bytes += ethernet_bytes(frame);
-  if (on.link.open()) {
+  if (on.link.open() && on.port_links.empty()) {
     deliver(index, frame);
     return;
   }
   const Instant at = now();
-  if (on.link.per_packet() && is_super_frame(frame)) {
+  if (on.any(frame, &Link::per_packet) && is_super_frame(frame)) {
     judge_each(index, frame, at);
   } else {
-    carry_out(index, frame, judge(index, ethernet_bytes(frame), at), at);
+    carry_out(index, frame, judge(index, ports_of(frame), ethernet_bytes(frame), at), at);
   }
 }
 
@@ -159,11 +165,12 @@ void Loop::judge_each(LinkIndex index, Bytes frame, Instant at) {
     ++nodes_[index.from]->stats.malformed;
     return;
   }
-  Fate fate = judge(index, packets->ethernet_bytes(0), at);
+  const FramePorts ports = ports_of(frame);
+  Fate fate = judge(index, ports, packets->ethernet_bytes(0), at);
   std::size_t first = 0;
   for (std::size_t i = 1; i <= packets->packets(); ++i) {
     const bool end = i == packets->packets();
-    const Fate next = end ? Fate{} : judge(index, packets->ethernet_bytes(i), at);
+    const Fate next = end ? Fate{} : judge(index, ports, packets->ethernet_bytes(i), at);
     if (!end && !fate.corrupted && !fate.duplicated && next == fate) continue;
     const std::size_t count = i - first;
     if (count == packets->packets() && count > 1) {
@@ -176,9 +183,18 @@ void Loop::judge_each(LinkIndex index, Bytes frame, Instant at) {
   }
 }
 
-Fate Loop::judge(LinkIndex index, std::size_t bytes, Instant at) {
+Fate Loop::judge(LinkIndex index, FramePorts ports, std::size_t bytes, Instant at) {
   LinkState& on = state(index);
-  const Fate fate = on.link.judge(bytes, at);
+  Fate fate = on.link.judge(bytes, at);
+  for (auto& [port, link] : on.port_links) {
+    if (fate.end != Fate::End::kDelivered || std::ranges::count(ports, port) == 0) continue;
+    const Fate next = link.judge(bytes, fate.due);
+    LinkStats::OfPort& counted = on.stats.ports[port];
+    counted.dropped += next.end == Fate::End::kDelivered ? 0 : 1;
+    counted.delayed += next.due > fate.due ? 1 : 0;
+    fate = {next.end, next.due, fate.duplicated || next.duplicated, fate.corrupted || next.corrupted,
+            fate.reordered || next.reordered};
+  }
   ++on.stats.packets_judged;
   on.stats.dropped_by_rule += fate.end == Fate::End::kDropped ? 1 : 0;
   on.stats.lost += fate.end == Fate::End::kLost ? 1 : 0;
@@ -302,7 +318,7 @@ void Loop::release_due() {
   const Instant at = now();
   while (std::optional<DelayQueue::Held> held = queue_.pop(at)) {
     LinkState& on = state(held->link);
-    if (on.link.cut()) {
+    if (on.any(held->buffer.frame(), &Link::cut)) {
       ++on.stats.dropped_by_rule;
     } else {
       deliver(held->link, held->buffer.frame());

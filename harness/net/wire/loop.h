@@ -43,7 +43,11 @@ class Loop {
 
   struct LinkState {
     explicit LinkState(Random random) : link(random) {}
+    // Whether `link`, or that of one of the frame's ports, has this property.
+    [[nodiscard]] bool any(ConstBytes frame, bool (Link::*property)() const) const;
+
     Link link;
+    std::map<std::uint16_t, Link> port_links;  // for the rules with a port; a packet passes them after `link`
     LinkStats stats;
   };
 
@@ -69,7 +73,7 @@ class Loop {
   void answer_arp(Node& node, Bytes frame);
   void forward(LinkIndex index, Bytes frame);
   void judge_each(LinkIndex index, Bytes frame, Instant at);
-  Fate judge(LinkIndex index, std::size_t ethernet_bytes, Instant at);
+  Fate judge(LinkIndex index, FramePorts ports, std::size_t ethernet_bytes, Instant at);
   void carry_out(LinkIndex index, Bytes frame, const Fate& fate, Instant at);
   void hold(LinkIndex index, Bytes frame, Instant due);
   void hold_copy(LinkIndex index, Bytes frame, Instant due);

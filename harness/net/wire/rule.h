@@ -35,6 +35,8 @@ struct LinkRule {
   std::uint64_t rate_bits_per_second = 0;
   // The longest that a packet waits for its turn under a rate; one that would wait longer is dropped (tail drop).
   Duration queue_limit = std::chrono::milliseconds(100);
+  // Zero is every packet. Otherwise the rule is only for TCP and UDP packets from or to this port.
+  std::uint16_t port = 0;
 
   friend bool operator==(const LinkRule&, const LinkRule&) = default;
 };

@@ -19,6 +19,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     if (packets->slice(0, packets->packets(), scratch).size() > size) std::abort();
   }
+  static_cast<void>(ports_of(frame));
   static_cast<void>(complete_checksum(frame));
   return 0;
 }

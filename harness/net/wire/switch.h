@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -48,6 +49,13 @@ struct LinkStats {
   std::uint64_t duplicated = 0;
   std::uint64_t reordered = 0;
   std::uint64_t corrupted = 0;
+
+  // The part of these that the rules for one port caused.
+  struct OfPort {
+    std::uint64_t dropped = 0;
+    std::uint64_t delayed = 0;
+  };
+  std::map<std::uint16_t, OfPort> ports = {};
 };
 
 // Frames of a node that belong to no link.

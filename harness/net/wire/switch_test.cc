@@ -108,6 +108,48 @@ TEST_F(SwitchTest, PassesFramesUnchanged) {
   EXPECT_EQ(stats.packets_judged, 0U);
 }
 
+std::vector<std::uint8_t> frame_between_ports(std::uint16_t from, std::uint16_t to, std::uint8_t mark) {
+  std::vector<std::uint8_t> frame = ip_frame(address_of(1), address_of(2), 0);
+  frame[kIpAt] = 0x45;
+  frame[kIpAt + 9] = wire::kProtocolTcp;
+  wire::store16(&frame[kIpAt + 20], from);
+  wire::store16(&frame[kIpAt + 22], to);
+  frame.back() = mark;
+  return frame;
+}
+
+TEST_F(SwitchTest, ARuleForOnePortLeavesTheOthersAlone) {
+  const RuleId cut = rule({}, {.drop = true, .port = 8008});
+  send(1, frame_between_ports(40000, 8008, 1));
+  send(1, frame_between_ports(8008, 40000, 2));
+  send(1, frame_between_ports(40000, 5432, 3));
+  EXPECT_EQ(receive_mark(2), 3);
+  EXPECT_EQ(link(1, 2).ports.at(8008).dropped, 2U);
+  ASSERT_TRUE(wire_->remove_rule(cut));
+  send(1, frame_between_ports(40000, 8008, 4));
+  EXPECT_EQ(receive_mark(2), 4);
+}
+
+TEST_F(SwitchTest, ARuleForOnePortAddsToThatOfItsLink) {
+  rule({}, {.delay = milliseconds(30)});
+  rule({}, {.delay = milliseconds(40), .port = 8008});
+  const Instant sent = now();
+  send(1, frame_between_ports(40000, 5432, 1));
+  send(1, frame_between_ports(40000, 8008, 2));
+  EXPECT_EQ(receive_mark(2), 1);
+  EXPECT_EQ(receive_mark(2), 2);
+  EXPECT_GE(now() - sent, milliseconds(70));
+  EXPECT_EQ(link(1, 2).ports.at(8008).delayed, 1U);
+}
+
+TEST(FramePorts, NeedAWholeHeader) {
+  std::vector<std::uint8_t> frame = frame_between_ports(1, 2, 0);
+  for (std::size_t size = kIpAt; size <= frame.size(); ++size)
+    EXPECT_EQ(wire::ports_of(std::span(frame).first(size))[1], size < kIpAt + 24 ? 0 : 2);
+  frame[kIpAt + 7] = 1;  // a later fragment
+  EXPECT_EQ(wire::ports_of(frame)[1], 0);
+}
+
 TEST_F(SwitchTest, AnswersArpForNodesOnly) {
   std::vector<std::uint8_t> request(kIpAt + 28);
   std::fill_n(request.begin() + kOffloadBytes, 6, std::uint8_t{0xff});

@@ -10,6 +10,7 @@
 #include "harness/session/attach/admission.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/real_timing.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/words.h"
 
@@ -103,9 +104,16 @@ std::string why_address_needed(const language::Plan& plan, const FoundComponent&
 
 std::string why_entry_refused(const AttachedPlatform& platform, const language::Plan& plan,
                               const language::FaultEntry& fault) {
+  if (fault.within || language::has_trigger(fault) || !language::relative_targets_of(fault).empty())
+    return "an attached run checks each fault's time and node ahead, so it takes no `when`, `until`, `within` or "
+           "`hit_by`; write fixed times, or test it with a platform file";
+  if (std::ranges::count(targets_in(language::text_of(fault.parameters, "to")), kKubernetesApi) > 0)
+    return "chamber does not do `to: kubernetes.api` on a platform that it attaches to; test it with a platform file";
   const std::string component = component_hit_by(fault);
   if (std::string why = why_fault_refused(platform, *fault.kind, component); !why.empty()) return why;
   const FoundComponent& found = *platform.find(component);
+  if (fault.parameters.find("port") != nullptr)
+    return "a fault container cannot limit a fault to one port; remove `port`";
   if (fault.target && !is_one_node(**fault.target, found.pods.size()))
     return fmt::format("faults may hit only one node of a component at a time; use a target such as {}.one", component);
   if (const std::string far = language::text_of(fault.parameters, "to"); !far.empty()) {

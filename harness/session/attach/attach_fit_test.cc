@@ -53,7 +53,8 @@ TEST_F(AttachFit, KeysDisksAndKubernetesNodesAreNeverTouched) {
   for (const char* const fault :
        {"{at: 1s, do: vault.seal, target: vault.leader, for: 5s}", "{at: 1s, do: vault.generate-root}",
         "{at: 1s, do: vault.rotate-barrier}", "{at: 1s, do: vault.restore}",
-        "{at: 1s, do: lose_power, target: vault.leader, for: 5s}",
+        "{at: 1s, do: lose_power, target: vault.leader, for: 5s}", "{at: 1s, do: wipe, target: vault.leader, for: 5s}",
+        "{at: 1s, do: replace, target: vault.leader, for: 5s}",
         "{at: 1s, do: cordon, target: vault.leader, for: 5s}"}) {
     expect_refusal(fault, "does not do that");
   }
@@ -63,7 +64,14 @@ TEST_F(AttachFit, KeysDisksAndKubernetesNodesAreNeverTouched) {
   EXPECT_THAT(why("failover/vault-step-down", {"broken=clean_up_fails"}), testing::HasSubstr("must not attach"));
 }
 
+TEST_F(AttachFit, TheKubernetesApiIsNeverTakenAway) {
+  expect_refusal("{at: 1s, do: stop_api, for: 5s}", "does not do that");
+  expect_refusal("{at: 1s, do: partition, target: vault.leader, to: kubernetes.api, for: 5s}", "with a platform file");
+}
+
 TEST_F(AttachFit, OnlyOneNodeOfAComponentIsHurt) {
+  expect_refusal("{at: 1s, when: {role: vault.leader}, within: 1s, do: kill, target: vault-0, for: 4s}", "fixed times");
+  expect_refusal("{at: 1s, do: kill, target: vault.leader, for: 5s, until: vault.elected}", "fixed times");
   expect_refusal("{at: 1s, do: kill, target: vault.standby, for: 5s}", "only one node");
   expect_refusal(std::string(kKill) + ", {at: 2s, do: pause, target: vault.standby.one, for: 5s}", "overlaps");
   EXPECT_EQ(why("failover/vault-leader-host-lost"), "");

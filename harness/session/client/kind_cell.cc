@@ -125,12 +125,14 @@ class KindCell final : public OwnedCell {
   KindCell(const KindCell&) = delete;
   KindCell& operator=(const KindCell&) = delete;
 
-  Result<void> create(int kubernetes_nodes, bool for_others, const std::vector<std::string>& own_images,
+  Result<void> create(int kubernetes_nodes, int zones, bool for_others, const std::vector<std::string>& own_images,
                       const CellEvent& on_event) {
     nodes_ = kubernetes_nodes;
+    zones_ = zones;
     ports_ = CHAMBER_TRY(keep({{"do", "create"},
                                {"images", images_.to_json()},
                                {"nodes", nodes_},
+                               {"zones", zones_},
                                {"for_others", for_others},
                                {"own_images", own_images}},
                               on_event))
@@ -178,6 +180,7 @@ class KindCell final : public OwnedCell {
   Result<json> open(const Stack& asked, const std::map<std::string, fs::path>&) override {
     Stack stack = asked;
     stack.kubernetes_nodes = nodes_;
+    stack.kubernetes_zones = zones_;
     json request{{"do", "open"},
                  {"cell", kind::cell_id_of(folder_.path())},
                  {"stack", to_json(stack)},
@@ -279,6 +282,7 @@ class KindCell final : public OwnedCell {
   kind::ImageCatalogue images_;
   Duration stop_timeout_;
   int nodes_ = 1;  // Kubernetes nodes that carry pods
+  int zones_ = 0;
   json ports_;
   Fd revisions_;
   std::optional<TeamPlatform> platform_;
@@ -315,7 +319,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   auto cell =
       std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
-                             plan.has_value(), own_images, on_event));
+                             platform ? platform->fill_in.zones : stack.kubernetes_zones, plan.has_value(), own_images,
+                             on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, stack, on_event));
   if (built_in) CHAMBER_CHECK(cell->install(*built_in, *plan, stack, on_event));
   if (request.change != nullptr) CHAMBER_CHECK(cell->take_change(*request.change, on_event));

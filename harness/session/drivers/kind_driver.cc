@@ -59,6 +59,7 @@ Result<std::unique_ptr<Substrate>> open_kind(const Message& message, HostResourc
   kind::KindOptions kind{.folder = resources.folder,
                          .cell_id = options.cell_id,
                          .kubernetes_nodes = options.stack.kubernetes_nodes,
+                         .has_zones = options.stack.kubernetes_zones > 0,
                          .images = images,
                          .host_ports = {},
                          .volumes = resources.volumes};

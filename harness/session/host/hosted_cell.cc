@@ -154,6 +154,7 @@ Result<json> HostedCell::run_scenario(const Tell& tell, const Message& message, 
                        .live = [&](const LiveView& view) { tell(live_json(view)); }};
   const bool load = request.at("do") == "run";
   const auto judged = [&] { return load ? run_plan(run) : judge_bring_up(run); };
+  const std::vector<RunRecord::Place> placement = CHAMBER_TRY(placement_of(*platform_));
   const RunOutcome outcome = CHAMBER_TRY(captured(request, folder, judged));
   const ArtifactRequest artifacts{.folder = folder,
                                   .run = request.at("run"),
@@ -162,7 +163,8 @@ Result<json> HostedCell::run_scenario(const Tell& tell, const Message& message, 
                                   .command = request.at("command"),
                                   .plan = plan,
                                   .outcome = outcome,
-                                  .platform = *platform_};
+                                  .platform = *platform_,
+                                  .placement = placement};
   CHAMBER_CHECK(write_artifacts(artifacts));
   return json{{"done", true}};
 }

@@ -92,8 +92,13 @@ Result<kind::InstallPlan> BuiltInOperator::install_plan(const kind::ImageCatalog
   };
   add(choice_.value, CHAMBER_TRY(definition_->operator_manifests(server, image)));
   add(definition_->spec.name, CHAMBER_TRY(definition_->operator_resources(stack_, image)));
-  for (const kubernetes::Manifest& resource : plan.preparation.sources.back().manifests)
+  for (const kubernetes::Manifest& resource : plan.preparation.sources.back().manifests) {
     CHAMBER_CHECK(require_known_fields(resource, plan.preparation.sources.front().manifests));
+    // Without rules from the scenario, its pods take the Kubernetes nodes in turn, so that runs repeat.
+    const nlohmann::json& spec = kubernetes::fields::map(resource.object, "/spec");
+    if (spec.contains("affinity") || spec.contains("topologySpreadConstraints"))
+      plan.preparation.zones = stack_.kubernetes_zones;
+  }
   return plan;
 }
 

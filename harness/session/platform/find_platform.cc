@@ -128,14 +128,15 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                     .components = {},
                     .remarks = preparation.problems,
                     .kubernetes_nodes = platform.kubernetes_nodes,
+                    .kubernetes_zones = platform.fill_in.zones,
                     .built_in = platform.built_in,
                     .changes = preparation.changes};
   const PodServices services = pod_services(stack);
   const Deadline deadline = Deadline::in(kRollout);
   std::optional<Deadline> for_jobs;
   while (true) {
-    const kubernetes::Inventory inventory =
-        CHAMBER_TRY(kubernetes::take_inventory(*api, known_components().recognisers));
+    kubernetes::Inventory inventory = CHAMBER_TRY(kubernetes::take_inventory(*api, known_components().recognisers));
+    inventory.zones = team.kubernetes_zones;
     team.components = kubernetes::recognise(inventory, known_components().recognisers, platform.hints);
     drop_unneeded_controllers(stack, inventory, team.components);
     add_services(services, inventory, team.components);

@@ -90,11 +90,13 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
                     .components = {},
                     .remarks = preparation.problems,
                     .kubernetes_nodes = platform.kubernetes_nodes,
+                    .kubernetes_zones = platform.fill_in.zones,
                     .built_in = platform.built_in,
                     .changes = preparation.changes,
                     .errors = preparation.errors};
   kubernetes::Forecast forecast{known_components().recognisers};
   forecast.inventory.is_forecast = true;
+  forecast.inventory.zones = team.kubernetes_zones;
   // No API server has validated these manifests. It reports their mistakes better, so they are only warnings here.
   const auto give_up = [&](const std::string& what, const std::string& origin) {
     team.remarks.push_back({what, origin});

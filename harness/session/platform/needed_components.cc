@@ -4,6 +4,7 @@
 
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -28,6 +29,9 @@ std::vector<std::string> components_named_in(const language::Plan& plan) {
   for (const language::FaultEntry& fault : plan.faults) {
     add_entry(*fault.kind, fault.parameters);
     if (fault.target) add(**fault.target);
+    for (const auto& trigger : language::triggers_of(fault)) {
+      if (trigger->kind == language::Trigger::Kind::kRole) add(trigger->subject);
+    }
   }
   for (const language::CheckEntry& check : plan.checks) {
     add_entry(*check.subject, check.parameters);

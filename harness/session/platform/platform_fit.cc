@@ -36,7 +36,11 @@ std::string why_out_of_reach(const FoundComponent& found, const Requirement& nee
     return fmt::format("the backups are set up only among built-in components, and {} is yours", found.component);
   if ((is_power_loss || capability == Capability::kDiskFaults) && !found.trait(kubernetes::kNoClaimTrait).empty())
     return fmt::format("the pods of your {} have no PersistentVolumeClaim to put the disk behind", found.component);
-  if ((is_power_loss || capability == Capability::kDnsFaults) && !found.trait(kubernetes::kHostNetworkTrait).empty())
+  if (capability == Capability::kDataVolumes && !found.trait(kubernetes::kNoClaimTrait).empty())
+    return fmt::format("the pods of your {} have no PersistentVolumeClaim; `delete_pod` discards their files",
+                       found.component);
+  if ((is_power_loss || capability == Capability::kDnsFaults || capability == Capability::kApiLinks) &&
+      !found.trait(kubernetes::kHostNetworkTrait).empty())
     return fmt::format("your {} has hostNetwork, so the fault would hit its whole Kubernetes node", found.component);
   return "";
 }
@@ -266,6 +270,25 @@ std::string why_without_operator(const std::vector<const FoundComponent*>& teste
 }
 
 // The built-in operator's resources are made from the plan's settings, so only what adopted pods lack can be a reason.
+// A built-in operator runs on the control plane.
+std::string why_not_on_control_plane(const language::Plan& plan) {
+  for (const language::FaultEntry& fault : plan.faults) {
+    const language::FaultSpec* const spec = language::standard_vocabulary().fault(*fault.kind);
+    if (spec == nullptr || !spec->takes_kubernetes_node) continue;
+    for (const std::string& target : targets_in(**fault.target)) {
+      const Definition* const definition = find_definition(definitions(), component_named_by(target));
+      if (definition == nullptr || definition->part_of.empty() || !definition->adoption ||
+          std::ranges::none_of(definition->adoption->recogniser.charts, &kubernetes::Chart::is_controller))
+        continue;
+      return fmt::format(
+          "{}: {} is never done to the control-plane node, where {} runs; use kill, pause or partition for its pod, or "
+          "stop_api",
+          fault.target->source.text(), spec->name, target);
+    }
+  }
+  return "";
+}
+
 std::string why_not_when_operated(const std::vector<const FoundComponent*>& tested, const language::Plan& plan) {
   for (const FoundComponent* const found : tested) {
     const Capabilities capabilities = [found](const Requirement& needed) -> std::string {
@@ -279,7 +302,7 @@ std::string why_not_when_operated(const std::vector<const FoundComponent*>& test
     if (why.empty() && adoption_of(*found).why_not != nullptr) why = adoption_of(*found).why_not(*found, plan);
     if (!why.empty()) return why;
   }
-  return "";
+  return why_not_on_control_plane(plan);
 }
 
 language::Plan without_accessories(language::Plan plan, const std::vector<const FoundComponent*>& tested) {
@@ -373,6 +396,10 @@ std::string why_not_on(const TeamPlatform& platform, const language::Plan& writt
   for (const FoundComponent* const found : tested) {
     const auto other_reason = adoption_of(*found).why_not;
     if (std::string why = other_reason == nullptr ? "" : other_reason(*found, plan); !why.empty()) return why;
+  }
+  if (!language::fits_zones(plan, platform.kubernetes_zones)) {
+    return fmt::format("it needs zones; write `kubernetes: {{zones: {}}}` in the platform file",
+                       **plan.stack.kubernetes_zones);
   }
   if (*plan.stack.kubernetes_nodes > platform.kubernetes_nodes) {
     return fmt::format("it needs more Kubernetes nodes; write `kubernetes: {{nodes: {}}}` in the platform file",

@@ -106,5 +106,24 @@ TEST(SmallPlatforms, APasswordFromAManifestIsNotRemembered) {
   EXPECT_EQ(as_in_cell(platform, {}).components[0].login.password, "");
 }
 
+TEST(ZoneCounts, OnlyABuiltInScenarioTakesThePlatformsCount) {
+  TeamPlatform platform = platform_of_one("vault", 3);
+  language::Plan plan = shipped_plan("failover/vault-zone-lost");
+  EXPECT_THAT(why_not_on(platform, plan), HasSubstr("write `kubernetes: {zones: 3}`"));
+  platform.kubernetes_zones = 2;
+  EXPECT_EQ(why_not_on(platform, plan), "");
+  plan.stack.kubernetes_zones->source = document::Source::said("--set");
+  EXPECT_THAT(why_not_on(platform, plan), HasSubstr("write `kubernetes: {zones: 3}`"));
+}
+
+TEST(ControlPlane, IsNotHitThroughTheBuiltInOperator) {
+  TeamPlatform platform;
+  platform.is_built_in = true;
+  language::Plan plan = shipped_plan("failover/postgres-primary-node-cut-off");
+  EXPECT_EQ(why_not_on(platform, plan), "");
+  plan.faults.front().target->value = "pgoperator.all";
+  EXPECT_THAT(why_not_on(platform, plan), HasSubstr("partition_node is never done to the control-plane node"));
+}
+
 }  // namespace
 }  // namespace chamber

@@ -89,6 +89,7 @@ TEST(TeamPlatform, AFaultThatCannotReachTheirPodsIsRefusedWithTheReason) {
   platform.components[0].traits = platform.components[1].traits;
   EXPECT_THAT(why("fill_disk"), HasSubstr("your vault have no PersistentVolumeClaim"));
   EXPECT_THAT(why("lose_power"), HasSubstr("your vault have no PersistentVolumeClaim"));
+  EXPECT_THAT(why("wipe"), HasSubstr("your vault have no PersistentVolumeClaim"));
   EXPECT_THAT(why("break_names"), HasSubstr("your vault has hostNetwork"));
   EXPECT_EQ(why("limit_memory"), "");
 }

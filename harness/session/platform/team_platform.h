@@ -17,6 +17,7 @@ struct TeamPlatform {
   std::vector<FoundComponent> components;
   std::vector<Clue> remarks;
   std::int64_t kubernetes_nodes = kubernetes::PlatformFile().kubernetes_nodes;
+  int kubernetes_zones = 0;
   std::vector<std::string> built_in = {};  // `test_built_in` of the platform file
   bool whole = true;                       // false: only foreseen, and more components or nodes may come
   std::vector<Clue> changes = {};          // how the test cluster differs from what the team deploys

@@ -9,7 +9,7 @@ namespace chamber::language {
 namespace {
 
 bool lands_on_component(const FaultEntry& fault, const std::string& component, const Vocabulary& vocabulary) {
-  return vocabulary.fault(*fault.kind)->takes_kubernetes_node ||
+  return vocabulary.fault(*fault.kind)->takes_kubernetes_node || *fault.kind == kStopApi ||
          std::ranges::any_of(targets_in(fault.target ? **fault.target : *fault.kind),
                              [&](const std::string& target) { return component_named_by(target) == component; });
 }

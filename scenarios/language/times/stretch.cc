@@ -32,6 +32,7 @@ std::string why_times_stay(const Plan& plan, const ComponentSpec& spec, const Pa
     return "the scenario states its own " + timing.settings.front();
   const auto is_overridden = [](const FaultEntry& fault) {
     return fault.at.source.text().starts_with("--set ") ||
+           (fault.within && fault.within->source.text().starts_with("--set ")) ||
            (fault.length && fault.length->source.text().starts_with("--set "));
   };
   return std::ranges::any_of(plan.faults, is_overridden) ? "the command sets the time of a fault" : "";
@@ -89,6 +90,8 @@ void lengthen_faults(Plan& plan, double factor, const std::string& why) {
   for (FaultEntry& fault : plan.faults) {
     lengthen(fault.at);
     if (fault.length) lengthen(*fault.length);
+    // `after` stays: it aims at a moment in an activity, such as a rewind, that takes no longer with longer timeouts.
+    if (fault.within) lengthen(*fault.within);
   }
   lengthen(plan.duration);
 }
@@ -131,7 +134,7 @@ Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary&
 Plan outlasting(Plan plan, Duration outage) {
   constexpr std::chrono::seconds kServedAgain{10};
   for (const FaultEntry& fault : plan.faults) {
-    const Duration needed = std::chrono::ceil<std::chrono::seconds>(*fault.at + outage) + kServedAgain;
+    const Duration needed = std::chrono::ceil<std::chrono::seconds>(fault.latest_start() + outage) + kServedAgain;
     if (needed > *plan.duration)
       plan.duration = {needed, document::Source::said("to outlast an outage of " + human(outage))};
   }

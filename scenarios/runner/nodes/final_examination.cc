@@ -27,8 +27,8 @@ void record_components_of_loads(const language::Plan& plan, Recorder& recorder) 
   }
 }
 
-std::vector<std::string> record_final_examination(const RunRequest& request, Recorder& recorder, Duration patience,
-                                                  std::set<std::string> given_up) {
+FinalExamination record_final_examination(const RunRequest& request, Recorder& recorder, Duration patience,
+                                          std::set<std::string> given_up) {
   Platform& platform = request.platform;
   request.progress("nodes", fmt::format("examining every node; an unhealthy one gets {} to recover", human(patience)));
   const auto nodes = examine_nodes(platform.substrate(), platform.components(),
@@ -37,16 +37,20 @@ std::vector<std::string> record_final_examination(const RunRequest& request, Rec
                                     .pods_may_be_removed = platform.context().deployer != nullptr,
                                     .stop = request.stop});
   if (!nodes) return {};
+  std::set<std::string> healthy;
   std::vector<std::string> down;
   for (const NodeHealth& health : *nodes) {
     recorder.event(EventKind::kNote, health_subject(health), health.seen);
-    if (health.state == NodeHealth::State::kHealthy) continue;
+    if (health.state == NodeHealth::State::kHealthy) {
+      healthy.insert(health.node);
+      continue;
+    }
     request.progress("nodes", health_subject(health) + ": " + health.seen.substr(0, health.seen.find('\n')));
     if (health.state == NodeHealth::State::kDown) down.push_back(health.node);
   }
   std::vector<std::string> loads = loads_that_need(request.plan, platform.substrate().nodes(), down);
   for (const std::string& load : loads) recorder.event(EventKind::kNote, std::string(kNoServerLeftFor) + load, "");
-  return loads;
+  return {std::move(healthy), std::move(loads)};
 }
 
 }  // namespace chamber

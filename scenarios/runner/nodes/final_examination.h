@@ -13,9 +13,13 @@ namespace chamber {
 // For a load whose name does not tell its component (harness/check/noise/no_server.h).
 void record_components_of_loads(const language::Plan& plan, Recorder& recorder);
 
-// Examines every node, and returns the names of the loads that have no running server left. The arguments are those of
-// ExaminationOptions. It records nothing when the run is stopped.
-[[nodiscard]] std::vector<std::string> record_final_examination(const RunRequest& request, Recorder& recorder,
-                                                                Duration patience, std::set<std::string> given_up);
+struct FinalExamination {
+  std::set<std::string> healthy_nodes;
+  std::vector<std::string> loads_without_server;
+};
+
+// Examines every node. The arguments are those of ExaminationOptions. It records nothing when the run is stopped.
+[[nodiscard]] FinalExamination record_final_examination(const RunRequest& request, Recorder& recorder,
+                                                        Duration patience, std::set<std::string> given_up);
 
 }  // namespace chamber

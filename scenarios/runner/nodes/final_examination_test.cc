@@ -134,5 +134,14 @@ TEST_F(Examination, AFaultThatStaysInPlaceIsNotTakenForASlowStart) {
   EXPECT_THAT(proved->evidence, testing::Contains(testing::HasSubstr("it stays cordoned")));
 }
 
+TEST_F(Examination, AContainerThatRestartedBeforeTheRunHasNotCrashedInIt) {
+  substrate_.fake_pods().sidecar_of = [](const std::string&) { return Restarts{"agent", 1, kAmple, kAmple}; };
+  const std::vector<CheckResult> results = run_with("pause").value().verdict.results;
+  const auto crashed = std::ranges::find(results, "no server crashed", &CheckResult::check);
+  ASSERT_NE(crashed, results.end());
+  EXPECT_EQ(crashed->judgement, Judgement::kPass);
+  EXPECT_THAT(crashed->evidence, testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace chamber

@@ -1,0 +1,122 @@
+#include "scenarios/language/events/trigger_keys.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/language/events/trigger.h"
+
+namespace chamber::language {
+namespace {
+
+using document::Shape;
+
+Shape<Duration> waiting_time(Duration least) {
+  return document::duration({least, std::chrono::hours(24)});
+}
+
+// Copying a large schema into each kind of fault would slow down every command.
+template <typename T>
+Shape<T> defined_elsewhere(const std::string& name, const Shape<T>& shape) {
+  if (shape.schema().contains("$ref")) return shape;
+  return {shape.what(), document::Json{{"$ref", "#/$defs/" + name}},
+          [shape](const document::Node& node, document::Mistakes& mistakes) { return shape.read(node, mistakes); },
+          [shape](const T& value) { return shape.write(value); }};
+}
+
+struct TriggerNames {
+  Shape<std::string> event;
+  Shape<std::string> role;
+  Shape<std::string> target;
+};
+
+Shape<std::string> event_name_shape(const Vocabulary& vocabulary) {
+  std::vector<document::Named> events;
+  std::vector<std::string> names;
+  for (const EventSpec& event : vocabulary.events) {
+    events.push_back({event.name, event.doc});
+    names.push_back(event.name);
+  }
+  const auto parse =
+      [names, problem = vocabulary.events_problem](const document::Node& node) -> document::Parsed<std::string> {
+    if (std::ranges::count(names, node.text) > 0) return node.text;
+    if (!problem.empty()) return tl::unexpected("the list of events cannot be read: " + problem);
+    const std::string near = document::closest(node.text, names);
+    return tl::unexpected(fmt::format("there is no event {}; {}`chamber list events` shows all",
+                                      document::quote(node.text),
+                                      near.empty() ? "write a named event or a map such as {role: vault.leader}; "
+                                                   : "did you mean " + document::quote(near) + "?; "));
+  };
+  return document::scalar<std::string>("an event's name", document::names_schema(events), parse,
+                                       [](const std::string& name) { return document::Json(name); });
+}
+
+TriggerNames trigger_names(const Vocabulary& vocabulary) {
+  std::vector<document::Named> roles;
+  for (const TargetSpec& target : vocabulary.targets) {
+    if (target.is_role) roles.push_back({target.name, target.doc});
+  }
+  return {document::define("event_name", event_name_shape(vocabulary)), document::one_of("a role", roles),
+          defined_elsewhere("target", target_shape(vocabulary))};
+}
+
+Shape<Trigger> trigger_shape(const TriggerNames& names, bool takes_after) {
+  using Kind = Trigger::Kind;
+  std::vector<document::Case<Trigger>> cases;
+  const auto add = [&](Kind kind, const Shape<std::string>& subject, const char* doc) {
+    constexpr const char* kOn = "The nodes whose logs count, resolved when the wait starts.";
+    document::Object<Trigger> object("an event", doc, Trigger{.kind = kind});
+    object.required(trigger_key(kind), &Trigger::subject, subject, doc);
+    if (kind == Kind::kNamed) object.optional("on", &Trigger::on, names.target, kOn);
+    if (kind == Kind::kLog) object.required("on", &Trigger::on, names.target, kOn);
+    if (takes_after)
+      object.optional("after", &Trigger::after, waiting_time({}), "The delay from the event to the fault's end.");
+    cases.push_back({trigger_key(kind), object});
+  };
+  add(Kind::kNamed, names.event, "A node logs this named event.");
+  add(Kind::kLog, document::text(), "A node logs a line that contains this text.");
+  add(Kind::kRole, names.role, "Another node takes this role.");
+  add(Kind::kStartOf, document::label("a fault's name"), "The fault with this `as` starts.");
+  add(Kind::kEndOf, document::label("a fault's name"), "The fault with this `as` is removed.");
+  add(Kind::kRecoveryFrom, document::label("a fault's name"),
+      "The nodes have recovered from the fault with this `as`.");
+  return document::short_or_full(
+      document::mapped<Trigger, std::string>(
+          names.event, [](std::string name) { return Trigger{.subject = std::move(name)}; },
+          [](const Trigger& trigger) { return trigger.subject; }),
+      document::case_by_key<Trigger>("an event", std::move(cases),
+                                     [](const Trigger& trigger) { return trigger_key(trigger.kind); }));
+}
+
+// Later faults cannot be postponed for one whose start is not known, and a parameter keeps its name.
+bool can_wait_for_event(const FaultSpec& spec) {
+  return !spec.stops_clock && std::ranges::none_of(spec.parameters, [](const ParameterSpec& parameter) {
+    return parameter.name == "within" || parameter.name == "after";
+  });
+}
+
+}  // namespace
+
+TriggerKeys::TriggerKeys(const Vocabulary& vocabulary)
+    : when_(document::define("when", trigger_shape(trigger_names(vocabulary), false))),
+      until_(document::define("until", trigger_shape(trigger_names(vocabulary), true))) {}
+
+void TriggerKeys::add_to(document::Object<FaultEntry>& fault, const FaultSpec& spec) {
+  fault.optional("as", &FaultEntry::as, document::label("a fault's name"), "A name for other faults to refer to.");
+  if (!can_wait_for_event(spec)) return;
+  fault
+      .optional("when", &FaultEntry::when, std::exchange(when_, defined_elsewhere("when", when_)),
+                "The event that starts the fault.")
+      .optional("within", &FaultEntry::within, waiting_time(std::chrono::milliseconds(1)),
+                "The longest wait for the event and the target, from `at`.")
+      .optional("after", &FaultEntry::after, waiting_time({}), "The delay from the event to the start.");
+  if (spec.lasting == Lasting::kNo) return;
+  fault.optional("until", &FaultEntry::until, std::exchange(until_, defined_elsewhere("until", until_)),
+                 "The event that ends the fault, within `for`.");
+}
+
+Shape<Trigger> saved_trigger_shape() {
+  const Shape<std::string> any = document::text(4000);
+  return trigger_shape({any, any, any}, true);
+}
+
+}  // namespace chamber::language

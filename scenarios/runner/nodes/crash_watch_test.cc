@@ -1,0 +1,64 @@
+#include "scenarios/runner/nodes/crash_watch.h"
+
+#include <gmock/gmock.h>
+
+#include "harness/check/testing/test_histories.h"
+#include "scenarios/runner/checks_of.h"
+#include "scenarios/words/words.h"
+
+namespace chamber {
+namespace {
+
+// The fault is on vault-0 from 10 s to 12 s.
+CheckResult crash_result(const std::string& fault, std::int64_t at_s, const ServerCrash& crash,
+                         const std::string& skipped = "[]") {
+  const auto plan = language::make_plan(
+      {.file = "scenarios/failover/vault-disk-full.yaml",
+       .overrides = {"faults=[{at: 10s, for: 2s, target: vault-0, do: " + fault + "}]",
+                     "checks=[{outage: vault.register, at_most: 9s}]", "skip_invariants=" + skipped}},
+      language::standard_vocabulary());
+  EXPECT_TRUE(plan) << plan.error().message();
+  HistoryBuilder run;
+  run.event(0, EventKind::kNote, std::string(kNoServerCrashed), "3 nodes");
+  for (const auto& [at, kind] : {std::pair(10'000, EventKind::kFaultStart), std::pair(12'000, EventKind::kFaultEnd)}) {
+    run.event(at, EventKind::kNote, std::string(kFaultNote),
+              fault_note(0, *plan.value().faults.front().kind, {"vault-0"}));
+    run.event(at, kind, "a fault");
+  }
+  run.event(at_s * 1000, EventKind::kNote, std::string(kCrashNote), crash_note(crash));
+  std::vector<Check> checks = checks_of(plan.value(), {}, {}).value();
+  std::erase_if(checks, [](const Check& check) { return check.name != kNoServerCrashed; });
+  EXPECT_FALSE(checks.at(0).applies(History()));
+  return run_checks(run.history(), checks).results.back();
+}
+
+TEST(NoServerCrashed, AnyFaultExplainsAnExitForAWhile) {
+  ServerCrash exited{"vault-1", "vault ended with exit code 1", true};
+  EXPECT_EQ(crash_result("pause", 9, exited).judgement, Judgement::kFail);
+  EXPECT_EQ(crash_result("pause", 40, exited).judgement, Judgement::kPass);
+  EXPECT_EQ(crash_result("pause", 50, exited).judgement, Judgement::kFail);
+  exited.uncertainty = std::chrono::seconds(22);
+  EXPECT_EQ(crash_result("pause", 50, exited).judgement, Judgement::kPass);
+}
+
+TEST(NoServerCrashed, OnlyAFaultOfItsOwnDiskOrMemoryExplainsAPanic) {
+  const ServerCrash panic{"vault-0", "vault logged \"panic: \xff\""};
+  for (const char* const fault : {"fill_disk", "fail_disk", "limit_memory"}) {
+    EXPECT_EQ(crash_result(fault, 11, panic).judgement, Judgement::kPass) << fault;
+    EXPECT_EQ(crash_result(fault, 30, panic).judgement, Judgement::kFail) << fault;
+  }
+  EXPECT_EQ(crash_result("fail_disk, how: damaged", 90, panic).judgement, Judgement::kPass);
+  EXPECT_EQ(crash_result("lose_power", 11, panic).judgement, Judgement::kFail);
+  const CheckResult elsewhere = crash_result("fail_disk", 11, {"vault-1", "it panicked"});
+  EXPECT_THAT(elsewhere.violations.at(0).nodes, testing::ElementsAre("vault-1"));
+  EXPECT_EQ(elsewhere.violations.at(0).detail, "vault-1: it panicked");
+}
+
+TEST(NoServerCrashed, CanBeSkippedWithAReason) {
+  EXPECT_TRUE(
+      crash_result("pause", 9, {"vault-0", "it panicked"}, "[{check: no server crashed, because: It is known.}]")
+          .would_fail);
+}
+
+}  // namespace
+}  // namespace chamber
