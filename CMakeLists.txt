@@ -25,6 +25,7 @@ add_subdirectory(matrix)
 add_subdirectory(reports)
 add_subdirectory(reports/results)
 add_subdirectory(harness/session)
+add_subdirectory(harness/explore)
 add_subdirectory(harness/cli)
 
 chamber_data(harness/schemas/*.json ci/gate.yaml ci/gates/*.yaml ci/init/**)

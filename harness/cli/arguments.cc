@@ -338,6 +338,7 @@ void add_commands(CLI::App& app, Arguments& a) {
   app.fallthrough();
   add_run_command(app, a);
   add_chaos_commands(app, a);
+  add_explore_command(app, a.explore);
   add_change_command(app, a);
   add_attach_commands(app, a);
   add_cell_commands(app, a);
@@ -373,7 +374,7 @@ void add_commands(CLI::App& app, Arguments& a) {
   describe
       ->add_option("--schema", a.describe.schema,
                    "Print a JSON Schema instead: scenario, part, service, matrix, environments, gate, result, "
-                   "matrix-result, gate-result")
+                   "matrix-result, explore-result, gate-result")
       ->type_name("SCHEMA");
   add_init_command(app, a);
   CLI::App* const fresh = app.add_subcommand("new", "Create a scenario from an existing one");

@@ -8,6 +8,7 @@
 #include "harness/cli/attach/attach_commands.h"
 #include "harness/cli/change/change_command.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/explore/explore_command.h"
 #include "harness/cli/list_command.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/results_command.h"
@@ -23,6 +24,7 @@ struct Arguments {
   std::vector<std::string> servers;
   RunOptions run;
   ChaosOptions chaos;
+  ExploreArguments explore;
   ChangeOptions change;
   AttachOptions attach;
   ReplayOptions replay;

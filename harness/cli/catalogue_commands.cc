@@ -11,6 +11,7 @@
 #include "fixtures/service/file/service_file.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/matrix/matrix_commands.h"
+#include "harness/explore/explore.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
@@ -41,11 +42,13 @@ Result<std::string> schema_of(const std::string& name, const language::Vocabular
   if (name == "gate") return gate_schema();
   if (name == "result") return result_schema();
   if (name == "matrix-result") return matrix::matrix_result_schema();
+  if (name == "explore-result") return explore::summary_schema();
   if (name == "gate-result") return gate_result_schema();
-  return fail(ErrorKind::kInput,
-              "there is no schema '{}'; use scenario, part, service, matrix, environments, gate, result, matrix-result "
-              "or gate-result",
-              name);
+  return fail(
+      ErrorKind::kInput,
+      "there is no schema '{}'; use scenario, part, service, matrix, environments, gate, result, matrix-result, "
+      "explore-result or gate-result",
+      name);
 }
 
 Result<int> describe(const DescribeOptions& options) {

@@ -216,7 +216,7 @@ const std::map<std::string_view, Lister>& listers() {
       {"LAYOUT", always({"table", "json", "github", "gitlab"})},
       {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets", "events"})},
       {"SCHEMA", always({"scenario", "part", "service", "matrix", "environments", "gate", "result", "matrix-result",
-                         "gate-result"})},
+                         "explore-result", "gate-result"})},
       {"CI", always({"github", "gitlab"})},
   };
   return kListers;

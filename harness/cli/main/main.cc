@@ -86,8 +86,8 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
 
 // The other commands must work while a service's file has a mistake: they clean up, or read what is stored.
 bool reads_services(const std::string& command) {
-  const std::array commands{"run",     "chaos", "up",       "matrix", "selftest", "render", "doctor",
-                            "servers", "list",  "describe", "new",    "change",   "measure"};
+  const std::array commands{"run",     "chaos", "up",       "matrix", "selftest", "render",  "doctor",
+                            "servers", "list",  "describe", "new",    "change",   "measure", "explore"};
   return std::ranges::find(commands, command) != commands.end();
 }
 
@@ -127,6 +127,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     a.up.common = a.common;
     return up_command(a.up);
   }
+  if (name == "explore") return explore_command(a.common, a.explore);
   if (name == "down") return down_command(a.common, a.cells);
   if (name == "cells") return cells_command(a.common);
   if (name == "env") return env_command(a.common, a.cell);

@@ -1,0 +1,1 @@
+chamber_folder(chamber_explore LINKS chamber_session)

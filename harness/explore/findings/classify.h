@@ -1,0 +1,17 @@
+// What a finished run means for a search. Only some failed checks make a candidate.
+#pragma once
+
+#include "harness/explore/plan/space.h"
+#include "reports/run/report.h"
+
+namespace chamber::explore {
+
+// `warnings` are those of the servers' logs. The result has no events yet.
+[[nodiscard]] TrialResult classify(const Space& space, const Trial& trial, const Report& report,
+                                   const std::vector<LoggedWarning>& warnings);
+
+// The same for a run directory, with its events.
+[[nodiscard]] Result<TrialResult> classify_run(const Space& space, const Trial& trial,
+                                               const std::filesystem::path& run);
+
+}  // namespace chamber::explore

@@ -1,0 +1,89 @@
+#include "harness/explore/findings/classify.h"
+
+#include "harness/explore/test_search.h"
+
+namespace chamber::explore {
+namespace {
+
+class ExploreClassifier : public testing::Test {
+ protected:
+  void SetUp() override {
+    report_.record.cleanup = {true, {}};
+    report_.record.secrets.emplace();
+    report_.record.engines = {{"postgres", "postgresql+patroni", "15.18 + 3.1.2", "", {}}};
+  }
+
+  Ending ending_of(const std::string& name, const Violation& violation) {
+    std::vector<CheckResult> checks = others_;
+    CheckResult& check = checks.emplace_back();
+    check.check = name;
+    check.judgement = Judgement::kFail;
+    check.violations = {violation};
+    report_.verdict = Verdict::of(checks);
+    return classify(space_, trial_, report_, {}).ending;
+  }
+  Ending loss() { return ending_of("no_lost_acks postgres.append", {ViolationClass::kLost, 1}); }
+  Ending dead_node() {
+    return ending_of("nodes recovered",
+                     {.type = ViolationClass::kUnhealthy, .count = 1, .ongoing = true, .nodes = {"postgres-1"}});
+  }
+
+  Space space_ = space_of({"postgres-switchover"});
+  Trial trial_{.faults = {{"kill postgres.primary"}}};
+  Report report_;
+  std::vector<CheckResult> others_;
+};
+
+TEST_F(ExploreClassifier, OnlyGraveViolationsMakeACandidate) {
+  EXPECT_EQ(loss(), Ending::kFailed);
+  EXPECT_EQ(dead_node(), Ending::kFailed);
+  EXPECT_EQ(ending_of("replicas agree postgres", {ViolationClass::kStale, 1}), Ending::kFailed);
+  EXPECT_EQ(ending_of("no server crashed", {ViolationClass::kUnhealthy, 1}), Ending::kFailed);
+  EXPECT_NE(ending_of("nodes recovered", {ViolationClass::kUnhealthy, 1}), Ending::kFailed);
+  EXPECT_NE(ending_of("latency postgres.append", {ViolationClass::kSlow, 1}), Ending::kFailed);
+  EXPECT_NE(ending_of("no_lost_acks postgres.append", {ViolationClass::kLost, 2, 2}), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, ABusyMachineExcusesTimeButNotData) {
+  others_.emplace_back().undecided = Undecided::kMachineBusy;
+  EXPECT_EQ(ending_of("outage postgres.append", {ViolationClass::kDown, 1}), Ending::kBusy);
+  EXPECT_EQ(dead_node(), Ending::kBusy);
+  EXPECT_EQ(loss(), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, AnActionWithAnUnknownOutcomeExcusesHealthButNotData) {
+  trial_.faults = {{"postgres.switchover"}};
+  report_.record.faults = {{"postgres.switchover", "", ""}};
+  EXPECT_EQ(dead_node(), Ending::kInconclusive);
+  EXPECT_EQ(loss(), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, AKnownDefectNeedsItsFaultsAndItsVersion) {
+  trial_.faults = {{"pause postgres.primary"}};
+  EXPECT_EQ(loss(), Ending::kFailed);
+  trial_.faults.push_back({"pause postgres.primary"});
+  EXPECT_EQ(loss(), Ending::kExplained);
+  report_.record.engines[0].version = "15.18 + 4.1.6";
+  EXPECT_EQ(loss(), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, AKnownDefectNeedsItsLogText) {
+  EXPECT_EQ(dead_node(), Ending::kFailed);
+  for (const Explanation& known : space_.known) {
+    if (known.source.starts_with("postgres-rewind-interrupted")) report_.logged_defect_texts = {known.log};
+  }
+  EXPECT_EQ(dead_node(), Ending::kExplained);
+  space_ = space_of({.like = "postgres-switchover", .known_defects = false});
+  EXPECT_EQ(dead_node(), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, OnlyAnUnacknowledgedCommitMayVanish) {
+  Violation stale{ViolationClass::kStale, 1};
+  stale.operations.emplace_back().outcome = "unknown";
+  EXPECT_EQ(ending_of("no_stale_reads postgres.append", stale), Ending::kExplained);
+  stale.operations[0].outcome = "ok";
+  EXPECT_EQ(ending_of("no_stale_reads postgres.append", stale), Ending::kFailed);
+}
+
+}  // namespace
+}  // namespace chamber::explore

@@ -1,0 +1,127 @@
+#include <fstream>
+
+#include "harness/document/json_value.h"
+#include "harness/explore/explore.h"
+#include "harness/explore/report/render.h"
+#include "harness/explore/test_search.h"
+
+namespace chamber::explore {
+namespace {
+
+using std::chrono_literals::operator""s;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+class ExploreFinding : public testing::Test {
+ protected:
+  // Gives the candidate every run that it asks for.
+  Finding investigated(const TrialResult& first, const System& system) {
+    records_ = {{1, Stage::kPair, 0, trial_, first}};
+    while (std::optional<Record> next = findings_of(space_, records_).at(0).next) {
+      next->number = records_.back().number + 1;
+      next->result = system(*next);
+      records_.push_back(document::read_json(record_shape(), document::write_json(record_shape(), *next)).value());
+    }
+    return findings_of(space_, records_).at(0);
+  }
+  [[nodiscard]] Summary summary() const { return summarise(space_, records_, findings_of(space_, records_)); }
+
+  Space space_ = space_of({"vault-step-down"});
+  Trial trial_{"short-log",
+               {"stack.vault.kv_version=1", "stack.vault.audited=false"},
+               {{"pause vault.leader", 2s, 4s}, {"kill vault.leader", 10s, 4s}, {"vault.rotate-barrier", 20s}}};
+  Records records_;
+};
+
+TEST_F(ExploreFinding, IsConfirmedShrunkAndNamesItsSettings) {
+  const Finding finding = investigated(failure_if(true), [](const Record& record) {
+    return failure_if(is_part_of({"kill vault.leader", "vault.rotate-barrier"}, record.trial.combination()) &&
+                      is_part_of({"stack.vault.kv_version=1"}, record.trial.settings));
+  });
+  EXPECT_EQ(finding.trial.text(), "kill vault.leader at 2s for 4s; vault.rotate-barrier at 12s (short-log)");
+  EXPECT_THAT(finding.needed_settings, ElementsAre("stack.vault.kv_version=1"));
+  EXPECT_EQ(finding.upstream, Upstream::kFails);
+  EXPECT_THAT(records_.back().trial.settings, testing::Contains("stack.vault.performance_multiplier=5"));
+  EXPECT_EQ(summary().verdict, Judgement::kFail);
+  EXPECT_THAT(summary().kept, ElementsAre(1, finding.shown_by));
+
+  const std::string file = finding_file(space_, finding).value();
+  EXPECT_THAT(file, testing::AllOf(HasSubstr("2 of 2 runs"), HasSubstr("vault 1")));
+  EXPECT_TRUE(space_.reader->read(file, {"f", finding.name, ""}, {}, language::Variant::kHealthy)) << file;
+  for (const std::string& page : {summary_html(summary()), summary_junit(summary())})
+    EXPECT_THAT(page, testing::AllOf(HasSubstr("&lt;b&gt;"), testing::Not(HasSubstr("<b>\n"))));
+}
+
+TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
+  const auto fails_in = [&](const std::set<int>& numbers) {
+    return investigated(failure_if(true), [&](const Record& one) { return failure_if(numbers.contains(one.number)); });
+  };
+  const Finding rare = fails_in({3, 6});
+  EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kConfirmed, 2, 5));
+  EXPECT_EQ(fails_in({3, 7}).standing, Standing::kNotRepeated);
+  EXPECT_EQ(summary().verdict, Judgement::kPass);
+}
+
+TEST_F(ExploreFinding, AnotherFailureConfirmsNothing) {
+  const auto crashes = [](const Record&) { return failure_if(true, SymptomKind::kCrash); };
+  EXPECT_EQ(investigated(failure_if(true), crashes).standing, Standing::kNotRepeated);
+}
+
+TEST_F(ExploreFinding, KeepsLostDataThatWasSeenOnce) {
+  EXPECT_NE(scenario_path(investigated(failure_if(true, SymptomKind::kData, "lost"), always_passes)), "");
+  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+}
+
+TEST_F(ExploreFinding, OnePassDoesNotRejectASmallerPlan) {
+  std::map<std::string, int> runs;
+  const Finding finding = investigated(failure_if(true), [&](const Record& record) {
+    return failure_if(is_part_of({"pause vault.leader"}, record.trial.combination()) && ++runs[record.trial.id()] > 1);
+  });
+  EXPECT_THAT(finding.trial.combination(), ElementsAre("pause vault.leader"));
+}
+
+TEST_F(ExploreFinding, KeepsTheFaultThatAnEventNeeds) {
+  trial_.faults = {{"kill vault.leader", 2s, 4s}, {"kill vault.event_node", 2s, 4s, "vault.elected", 5s}};
+  const auto needs_event = [](const Record& record) { return failure_if(!record.trial.faults.back().when.empty()); };
+  EXPECT_EQ(investigated(failure_if(true), needs_event).trial.faults.size(), 2U);
+}
+
+TEST_F(ExploreFinding, ShortTimeoutsExcuseOnlyDowntime) {
+  const auto standing = [&](SymptomKind kind) {
+    const auto system = [&](const Record& record) { return failure_if(record.stage != Stage::kUpstream, kind); };
+    return investigated(failure_if(true, kind), system).standing;
+  };
+  EXPECT_EQ(standing(SymptomKind::kDowntime), Standing::kShortTimeouts);
+  EXPECT_EQ(standing(SymptomKind::kData), Standing::kConfirmed);
+}
+
+TEST_F(ExploreFinding, ASearchReportsOneDefectOnceAndGoesOn) {
+  records_ = searched(space_, 15, [&](const Record& record) {
+    return failure_if(std::ranges::any_of(record.trial.faults,
+                                          [&](const Step& step) { return space_.move_of(step).kind == "kill"; }));
+  });
+  const Summary result = summary();
+  ASSERT_EQ(result.findings.size(), 1U);
+  EXPECT_EQ(result.findings[0].trial.faults.size(), 1U);
+  EXPECT_FALSE(result.findings[0].duplicates.empty());
+  EXPECT_GT(result.searched, 30);
+}
+
+TEST_F(ExploreFinding, AnEmptySearchSaysWhatItCovered) {
+  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+  records_ = searched(space_, 2, always_passes);
+  EXPECT_THAT(summary_text(summary(), "", ""), testing::AllOf(HasSubstr("no proof"), HasSubstr("Never reached")));
+  EXPECT_TRUE(summary().kept.empty());
+  records_ = searched(space_, 2, [](const Record&) { return TrialResult{Ending::kBusy}; });
+  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+  EXPECT_TRUE(summary().coverage.faults.empty());
+}
+
+TEST(ExploreSchema, IsTheCommittedOne) {
+  std::ifstream file("harness/schemas/explore-result.json");
+  EXPECT_TRUE(std::string(std::istreambuf_iterator<char>(file), {}) == summary_schema())
+      << "run: chamber describe --schema explore-result > harness/schemas/explore-result.json";
+}
+
+}  // namespace
+}  // namespace chamber::explore

@@ -1,0 +1,16 @@
+// Faults that exclude each other. A trial with such a pair would be inconclusive, or destroy the last copy of the data.
+#pragma once
+
+#include <span>
+
+#include "harness/explore/plan/space.h"
+
+namespace chamber::explore {
+
+// Whether the move can be expected to apply at this time, after or during the earlier faults.
+[[nodiscard]] bool can_follow(const Space& space, std::span<const Step> earlier, const Move& move, Duration at);
+
+// Whether each fault can follow those before it. It gives one that may have to wait for a role its `within`.
+[[nodiscard]] bool make_applicable(const Space& space, Trial& trial);
+
+}  // namespace chamber::explore

@@ -1,0 +1,12 @@
+// The faults and actions of a component, on each of its roles.
+#pragma once
+
+#include "harness/explore/plan/space.h"
+
+namespace chamber::explore {
+
+// Some may not fit the stack or the machine. The weights are for a search of this component itself.
+[[nodiscard]] Result<std::vector<Move>> moves_of(const Space& space, const std::string& component,
+                                                 const std::vector<ListedFault>& listed);
+
+}  // namespace chamber::explore

@@ -1,0 +1,23 @@
+// A trial as an ordinary scenario file.
+#pragma once
+
+#include "harness/explore/plan/space.h"
+
+namespace chamber::explore {
+
+[[nodiscard]] Result<std::string> scenario_text(const Space& space, const Trial& trial, const std::string& name,
+                                                const std::string& about);
+// An error if the language refuses it.
+[[nodiscard]] Result<language::ReadScenario> read_trial(const Space& space, const Trial& trial);
+
+// Twice the budget, and the time in which the faults may keep the load from being served.
+[[nodiscard]] Duration outage_limit(const Space& space, const Trial& trial, const Load& load);
+
+// To 100 ms.
+[[nodiscard]] Duration scaled(Duration time, double factor);
+[[nodiscard]] std::string yaml_string(const std::string& text);
+void set_key(document::Node& map, const std::string& key, std::string value);
+// `path` is keys with dots between them. It need not exist.
+void erase_path(document::Node& map, const std::string& path);
+
+}  // namespace chamber::explore

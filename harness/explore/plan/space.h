@@ -1,0 +1,93 @@
+// Everything that a search can try on one stack.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "harness/explore/plan/component_data.h"
+#include "harness/explore/trial.h"
+#include "scenarios/language/scenario.h"
+
+namespace chamber::explore {
+
+enum class Reach : std::uint8_t {
+  kLeader,
+  kFollower,
+  kNode,       // by its name, or any one
+  kSeveral,    // more nodes than the component tolerates
+  kEventNode,  // only for a fault with `when`
+  kComponent,  // an action without a target
+};
+
+// A fault or action on a target, without its times.
+struct Move : ListedFault {
+  std::string component = {};
+  Reach reach = Reach::kNode;
+  std::vector<std::string> others = {};  // the components at the other end of a link; empty: all
+  std::string effect = {};               // moves with the same one tend to reach the same code
+  const language::FaultSpec* spec = nullptr;
+
+  // "pause postgres.primary program=patroni"
+  [[nodiscard]] std::string label() const;
+  [[nodiscard]] bool lasts() const { return spec->lasting == language::Lasting::kYes; }
+  [[nodiscard]] bool is_action() const { return !spec->component.empty(); }
+  [[nodiscard]] bool cuts_flow() const { return spec->effects.silences && !others.empty(); }
+};
+
+struct Member {
+  std::int64_t nodes = 1;
+  std::int64_t tolerates = 0;
+  bool is_own = false;      // a team's service
+  bool fails_over = false;  // within a budget that follows from its settings
+  std::string leader = {};  // the target; empty: it has no such role
+  Duration detection{};
+  Duration budget{};
+  Duration silent_budget{};                // after a node has vanished without closing its connections
+  std::set<std::string> needs = {};        // also indirectly, and itself
+  std::vector<std::string> upstream = {};  // the settings that replace chamber's short timeouts
+  double upstream_slowdown = 1;
+
+  // A fault's lengths: unnoticed, just noticed, and long.
+  [[nodiscard]] std::vector<Duration> lengths() const;
+  [[nodiscard]] Duration noticed() const { return lengths()[1]; }
+};
+
+struct Load {
+  std::string name;
+  Duration timeout{};
+  std::set<std::string> needs = {};  // the components that serve it
+};
+
+struct Space {
+  std::string focus;    // the component under test
+  document::Node base;  // the keys that every trial's scenario has
+  std::map<std::string, Member> members;
+  std::vector<Load> loads;
+  std::vector<Variant> variants;
+  std::map<std::string, Move> moves;    // by label
+  std::vector<std::string> events;      // that its components can log
+  std::vector<std::string> resettable;  // the paths of the base's settings that may be varied
+  std::vector<Explanation> known;
+  std::vector<std::string> left_out;  // one sentence each
+  std::shared_ptr<const language::Reader> reader;
+
+  [[nodiscard]] const Move& move_of(const Step& step) const { return moves.at(step.move); }
+  [[nodiscard]] const Member& member_of(const Step& step) const { return members.at(move_of(step).component); }
+};
+
+struct SpaceRequest {
+  std::string like;            // a scenario, a part, a file or a team's service
+  std::string component = {};  // empty: that of the first load
+  std::vector<std::string> overrides = {};
+  std::optional<bool> vary = {};  // none: unless the settings are the user's
+  bool known_defects = true;
+  // Why this machine cannot inject a kind of fault. Empty or not given: it can.
+  std::function<std::string(const language::FaultSpec&)> why_impossible = {};
+};
+
+[[nodiscard]] Result<Space> make_space(const SpaceRequest& request);
+
+}  // namespace chamber::explore

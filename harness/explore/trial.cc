@@ -1,0 +1,181 @@
+#include "harness/explore/trial.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "harness/document/json_value.h"
+#include "matrix/digest.h"
+
+namespace chamber::explore {
+namespace {
+
+document::Shape<Duration> time_shape() {
+  return document::duration({Duration(0), Duration::max()});
+}
+
+const document::Shape<Stage>& stage_shape() {
+  static const auto shape = document::choice<Stage>(
+      "a stage", {{"baseline", Stage::kBaseline, "A variant without a fault."},
+                  {"single", Stage::kSingle, "One fault or action."},
+                  {"pair", Stage::kPair, "Faults that overlap or follow each other."},
+                  {"event", Stage::kEvent, "An earlier trial, and a fault at one of its events."},
+                  {"flow", Stage::kFlow, "An action while a connection is cut."},
+                  {"random", Stage::kRandom, "Random faults at random times."},
+                  {"confirm", Stage::kConfirm, "A candidate again, with no other cell running."},
+                  {"shrink", Stage::kShrink, "A finding with fewer faults."},
+                  {"setting", Stage::kSetting, "A finding with one setting at its default."},
+                  {"upstream", Stage::kUpstream, "A finding with upstream's timeouts."}});
+  return shape;
+}
+
+const document::Shape<Ending>& ending_shape() {
+  static const auto shape = document::choice<Ending>(
+      "an outcome", {{"passed", Ending::kPassed, "It showed no symptom."},
+                     {"failed", Ending::kFailed, "It showed a symptom that nothing explains."},
+                     {"known", Ending::kExplained, "It showed only known defects or documented behaviour."},
+                     {"inconclusive", Ending::kInconclusive, "A fault was not proven, or a check could not decide."},
+                     {"busy", Ending::kBusy, "It was inconclusive because the machine was busy."},
+                     {"error", Ending::kError, "It ended without a verdict."}});
+  return shape;
+}
+
+document::Shape<Step> step_shape() {
+  return document::Object<Step>("a fault")
+      .required("fault", &Step::move, document::any_text(), "Its kind, target and parameters.")
+      .required("at", &Step::at, time_shape(), "")
+      .required("for", &Step::length, time_shape(), "")
+      .required("when", &Step::when, document::any_text(), "The event that starts it, or empty.")
+      .required("within", &Step::within, time_shape(), "")
+      .required("after", &Step::after, time_shape(), "");
+}
+
+document::Shape<TrialResult> trial_result_shape() {
+  const document::Shape<SeenEvent> event = document::Object<SeenEvent>("an event")
+                                               .required("name", &SeenEvent::name, document::any_text(), "")
+                                               .required("at", &SeenEvent::at, time_shape(), "")
+                                               .required("length", &SeenEvent::length, time_shape(), "");
+  return document::Object<TrialResult>("a trial's result")
+      .required("outcome", &TrialResult::ending, ending_shape(), "")
+      .required("why", &TrialResult::why, document::any_text(), "Why it did not pass.")
+      .required("symptoms", &TrialResult::symptoms, document::many(symptom_shape()), "The gravest first.")
+      .required("known", &TrialResult::explained, document::texts(), "Known defects and documented behaviours.")
+      .required("events", &TrialResult::events, document::many(event), "")
+      .required("versions", &TrialResult::versions, document::texts(), "");
+}
+
+std::string step_text(const Step& step) {
+  std::string text = step.move;
+  if (step.when.empty()) {
+    text += " at " + document::to_text(step.at);
+  } else if (step.after > Duration::zero()) {
+    text += fmt::format(" {} after {}", document::to_text(step.after), step.when);
+  } else {
+    text += " on " + step.when;
+  }
+  return step.length > Duration::zero() ? text + " for " + document::to_text(step.length) : text;
+}
+
+}  // namespace
+
+std::string Trial::id() const {
+  matrix::Digest digest;
+  digest.add(trial_shape().write(*this).dump());
+  return digest.text();
+}
+
+std::vector<std::string> Trial::combination() const {
+  std::vector<std::string> parts;
+  for (const Step& step : faults) parts.push_back(step.when.empty() ? step.move : step.move + " on " + step.when);
+  return parts;
+}
+
+Duration Trial::faults_end() const {
+  Duration end{};
+  for (const Step& step : faults) end = std::max(end, step.latest_end());
+  return end;
+}
+
+std::string Trial::text() const {
+  std::vector<std::string> parts;
+  std::ranges::transform(faults, std::back_inserter(parts), step_text);
+  if (parts.empty()) parts.emplace_back("no fault");
+  if (clients_wait) parts.emplace_back("clients wait");
+  return fmt::format("{}{}", fmt::join(parts, "; "), variant == kAsWritten ? "" : " (" + variant + ")");
+}
+
+bool is_part_of(std::vector<std::string> part, std::vector<std::string> whole) {
+  std::ranges::sort(part);
+  std::ranges::sort(whole);
+  return std::ranges::includes(whole, part);
+}
+
+std::string Symptom::group() const {
+  std::string key = fmt::format("{} {} {} {}", static_cast<int>(kind), subject, type, role);
+  // Nodes, times and positions differ from run to run.
+  std::istringstream words(first_error);
+  for (std::string word; words >> word;) {
+    if (word.find_first_of("0123456789") == std::string::npos) key += " " + word;
+  }
+  return key;
+}
+
+std::string name_of(Stage stage) {
+  return stage_shape().write(stage).get<std::string>();
+}
+
+std::string name_of(Ending ending) {
+  return ending_shape().write(ending).get<std::string>();
+}
+
+const document::Shape<Trial>& trial_shape() {
+  static const auto shape = document::define<Trial>(
+      "plan", document::Object<Trial>("a trial's plan")
+                  .required("variant", &Trial::variant, document::any_text(), "")
+                  .required("settings", &Trial::settings, document::texts(),
+                            "As for --set. A path without a value is reset to its default.")
+                  .required("faults", &Trial::faults, document::many(step_shape()), "")
+                  .required("clients_wait", &Trial::clients_wait, document::flag(),
+                            "The clients' timeout is longer than the faults.")
+                  .required("calm", &Trial::calm, time_shape(), "The load after the last fault.")
+                  .required("slowdown", &Trial::slowdown, document::amount(), "Of failovers, by its settings."));
+  return shape;
+}
+
+const document::Shape<Symptom>& symptom_shape() {
+  static const auto kind = document::choice<SymptomKind>(
+      "a kind of symptom", {{"data", SymptomKind::kData, "Clients saw lost or wrong data."},
+                            {"replicas", SymptomKind::kReplicas, "Replicas disagree."},
+                            {"guarantee", SymptomKind::kGuarantee, "Another safety guarantee was broken."},
+                            {"crash", SymptomKind::kCrash, "A server crashed."},
+                            {"unhealthy", SymptomKind::kUnhealthy, "A node never recovered."},
+                            {"downtime", SymptomKind::kDowntime, "Service did not return in time."}});
+  static const auto shape = document::define<Symptom>(
+      "symptom", document::Object<Symptom>("a symptom")
+                     .required("kind", &Symptom::kind, kind, "")
+                     .required("check", &Symptom::check, document::any_text(), "")
+                     .required("subject", &Symptom::subject, document::any_text(), "A load, action or component.")
+                     .required("class", &Symptom::type, document::any_text(), "The violation's class.")
+                     .required("role", &Symptom::role, document::any_text(), "The node's role when the load began.")
+                     .required("first_error", &Symptom::first_error, document::any_text(), "Of that node.")
+                     .required("summary", &Symptom::summary, document::any_text(), "")
+                     .required("within_limit", &Symptom::within_limit, document::flag(),
+                               "Downtime outlasted the load, but not its limit."));
+  return shape;
+}
+
+const document::Shape<Record>& record_shape() {
+  static const document::Shape<Record> shape =
+      document::Object<Record>("a trial")
+          .required("number", &Record::number, document::count<int>(), "")
+          .required("stage", &Record::stage, stage_shape(), "")
+          .required("candidate", &Record::candidate, document::count<int>(), "The trial that it investigates, or 0.")
+          .required("plan", &Record::trial, trial_shape(), "")
+          .required("result", &Record::result, trial_result_shape(), "")
+          .required("took", &Record::took, time_shape(), "")
+          .required("ended", &Record::ended, time_shape(), "Since the search began, without its pauses.");
+  return shape;
+}
+
+}  // namespace chamber::explore

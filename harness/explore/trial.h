@@ -1,0 +1,120 @@
+// One run of a search, and what it showed.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "harness/base/clock.h"
+#include "harness/document/shape.h"
+
+namespace chamber::explore {
+
+inline constexpr Duration kFirstFaultAt = std::chrono::seconds(2);
+inline constexpr const char* kAsWritten = "as-written";  // the variant that changes nothing
+
+// A fault of a trial. The times mean what they do in a scenario, and zero is left out there.
+struct Step {
+  std::string move;  // Move::label()
+  Duration at{};
+  Duration length{};
+  std::string when = {};
+  Duration within{};
+  Duration after{};
+
+  [[nodiscard]] Duration latest_end() const { return at + within + after + length; }
+};
+
+struct Trial {
+  std::string variant = kAsWritten;
+  std::vector<std::string> settings = {};   // as for --set; a path without a value restores its default
+  std::vector<Step> faults = {};            // in the order in which they start
+  bool clients_wait = false;                // their timeout is longer than the faults
+  Duration calm = std::chrono::seconds(5);  // the load after the last fault
+  double slowdown = 1;                      // of failovers, by its settings
+
+  [[nodiscard]] std::string id() const;
+  // Its moves and events, without times.
+  [[nodiscard]] std::vector<std::string> combination() const;
+  [[nodiscard]] Duration faults_end() const;
+  [[nodiscard]] Duration duration() const { return faults_end() + calm; }
+  // "kill vault.leader at 2s for 10s; vault.step-down at 15s (short-log)"
+  [[nodiscard]] std::string text() const;
+};
+
+// Whether each member of `part` is in `whole`, at least as often.
+[[nodiscard]] bool is_part_of(std::vector<std::string> part, std::vector<std::string> whole);
+
+// The gravest first.
+enum class SymptomKind : std::uint8_t { kData, kReplicas, kGuarantee, kCrash, kUnhealthy, kDowntime };
+
+// A violation that can be a finding.
+struct Symptom {
+  SymptomKind kind = SymptomKind::kData;
+  std::string check = {};
+  std::string subject = {};  // a load, an action or a component
+  std::string type = {};     // the violation's class
+  std::string role = {};     // of the node, when the load began
+  std::string first_error = {};
+  std::string summary = {};
+  bool within_limit = false;  // downtime that outlasted the load, but not yet its limit
+
+  // One defect shows in different checks and classes from run to run.
+  [[nodiscard]] bool is_like(const Symptom& other) const { return kind == other.kind && subject == other.subject; }
+  // The same for symptoms that are one finding.
+  [[nodiscard]] std::string group() const;
+};
+
+struct SeenEvent {
+  std::string name;
+  Duration at{};
+  Duration length{};  // of the activity that it starts; zero: none
+};
+
+enum class Ending : std::uint8_t { kPassed, kFailed, kExplained, kInconclusive, kBusy, kError };
+
+struct TrialResult {
+  Ending ending = Ending::kPassed;
+  std::string why = {};                     // it did not pass
+  std::vector<Symptom> symptoms = {};       // the gravest first; not empty with kFailed
+  std::vector<std::string> explained = {};  // the known defects and documented behaviours that it showed
+  std::vector<SeenEvent> events = {};
+  std::vector<std::string> versions = {};
+
+  [[nodiscard]] bool is_conclusive() const { return ending <= Ending::kExplained; }
+};
+
+// Those from kConfirm on investigate a candidate.
+enum class Stage : std::uint8_t {
+  kBaseline,
+  kSingle,
+  kPair,
+  kEvent,
+  kFlow,
+  kRandom,
+  kConfirm,
+  kShrink,
+  kSetting,
+  kUpstream,
+};
+
+struct Record {
+  int number = 0;  // from 1, in the order of their start
+  Stage stage = Stage::kBaseline;
+  int candidate = 0;  // the number of the trial that it investigates
+  Trial trial = {};
+  TrialResult result = {};
+  Duration took{};
+  Duration ended{};  // on the search's clock, which a resumed search continues
+};
+
+// In the order in which they ended.
+using Records = std::vector<Record>;
+
+[[nodiscard]] std::string name_of(Stage stage);
+[[nodiscard]] std::string name_of(Ending ending);
+[[nodiscard]] const document::Shape<Trial>& trial_shape();
+[[nodiscard]] const document::Shape<Symptom>& symptom_shape();
+[[nodiscard]] const document::Shape<Record>& record_shape();
+
+}  // namespace chamber::explore
