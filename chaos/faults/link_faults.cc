@@ -129,7 +129,15 @@ class Delay final : public LinkHarm {
   Result<std::string> prove(const std::stop_token&) override {
     const int ways = direction() == "both" ? 2 : 1;
     const Duration least = std::max(Duration::zero(), link_.delay - link_.jitter) * ways;
-    const Duration took = CHAMBER_TRY(shortest(probe_, least * 3 + std::chrono::seconds(1)));
+    const Duration longest = least * 3 + std::chrono::seconds(1);
+    Result<Duration> tried = shortest(probe_, longest);
+    // Another fault may have closed the link since it was chosen.
+    for (auto other = probes().begin(); !tried && other != probes().end(); ++other) {
+      if (other->from == probe_.from && other->to == probe_.to) continue;
+      tried = shortest(*other, longest);
+      if (tried) probe_ = *other;
+    }
+    const Duration took = CHAMBER_TRY(std::move(tried));
     // A connection's round trip crosses the link once each way, so nothing is faster than the delay. How much slower it
     // became says less: what it took before has the machine's noise in it.
     if (took < least || took - before_ < least / 2) {

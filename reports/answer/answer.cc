@@ -88,6 +88,24 @@ std::string installation_sentences(const RunRecord& record) {
   return text;
 }
 
+// A fault's name has only its nodes, also if it hit one program or some links.
+std::string partial_fault_sentences(const PlanValues& plan) {
+  constexpr std::size_t kMostFaults = 3;  // that test_sentences() names
+  const auto value = [&](std::size_t i, const char* key) { return plan.at(fmt::format("faults[{}].{}", i, key)); };
+  std::vector<std::string> kinds;
+  while (!value(kinds.size(), "do").empty()) kinds.push_back(value(kinds.size(), "do"));
+  std::string text;
+  if (kinds.size() > kMostFaults) return text;
+  for (std::size_t i = 0; i < kinds.size(); ++i) {
+    std::string scope;
+    if (kinds[i] == "pause" || kinds[i] == "crash") scope = value(i, "program");
+    if (kinds[i] == "partition" && !value(i, "to").empty()) scope = "the links to " + value(i, "to");
+    const char* const article = std::ranges::count(kinds, kinds[i]) == 1 ? "The" : "One";
+    if (!scope.empty()) add_sentence(text, fmt::format("{} {} was limited to {}.", article, kinds[i], scope));
+  }
+  return text;
+}
+
 RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, const std::string& test) {
   const RunDiagnosis diagnosis = diagnose_run(report, conclusion);
   RunAnswer answer{headline_with_loss(report, diagnosis.headline), {}, diagnosis.command};
@@ -121,6 +139,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
 
 RunAnswer answer_of(const Report& report) {
   std::string test = test_sentences(report.timeline);
+  add_sentence(test, partial_fault_sentences(report.plan));
   if (report.record.broken_on_purpose) {
     add_sentence(test, "The system was broken on purpose.");
     add_sentence(test, report.plan.at("fails_when.about"));

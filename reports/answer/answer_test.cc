@@ -53,6 +53,12 @@ TEST(FailedHook, IsNamedBesideTheVerdict) {
   EXPECT_EQ(answer_line(report, "Installation"), "Job a/setup: the hook setup failed.");
 }
 
+TEST(Answer, SaysThatAFaultHitOnlyOneProgram) {
+  Report report = judged_report(test_slow_history(), {});
+  report.plan.by_path = {{"faults[0].do", "pause"}, {"faults[0].program", "patroni"}};
+  EXPECT_THAT(answer_line(report, "Test"), HasSubstr("The pause was limited to patroni."));
+}
+
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
 History appends_with(int lost, int doubled) {
   History history = test_slow_history();

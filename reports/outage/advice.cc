@@ -50,7 +50,9 @@ OutageAdvice outage_advice(const Report& report, const OutageSpan& outage) {
   const std::string length = seconds_text(longest.length_s());
   if (longest.phase == OutagePhase::kUnattributed) {
     if (longest.warnings.empty() && report.timeline.faults.empty()) return {};
-    advice.cause = fmt::format("chamber cannot attribute {} {}.", length, longest.evidence);
+    const std::string all = seconds_text(sums_s.at(longest.phase));
+    advice.cause = fmt::format("chamber cannot attribute {}{} {}.", all == length ? "" : all + ", including ", length,
+                               longest.evidence);
   } else {
     advice.cause =
         fmt::format("The longest part is {} ({}), which {}.", phase_label(longest.phase), length, longest.evidence);

@@ -29,8 +29,11 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, LogTexts tex
           return (fault.targets(line.node) || fault.targets(ready.node)) && fault.lasts &&
                  fault.overlaps(ready.at_s, line.at_s);
         });
-    if (!seen.insert(line.evidence).second || was_held_up) continue;
-    has_found = has_found || line.evidence.find(texts.front()) != std::string::npos;
+    const bool is_of_new = line.evidence.find(texts.front()) != std::string::npos;
+    // The old holder can be dropped, found again and still be in use when the new one is ready.
+    const bool is_repeated = (is_of_new || line.at_s > ready.at_s) && !seen.insert(line.evidence).second;
+    if (is_repeated || was_held_up) continue;
+    has_found = has_found || is_of_new;
     last = line;
   }
   return has_found ? last : std::nullopt;

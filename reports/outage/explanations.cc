@@ -71,6 +71,15 @@ class TermExplainer {
     return last;
   }
 
+  // Whether the line came just after the end of another fault, of its node or of the dependency. That fault may have
+  // held it up, whatever the timer's value.
+  [[nodiscard]] bool follows_other_fault(const Milestone& line, const Fault& cause) const {
+    return std::ranges::any_of(run_.faults, [&](const Fault& fault) {
+      return &fault != &cause && fault.lasts && fault.undo_s <= line.at_s && line.at_s < fault.undo_s + kReactionS &&
+             (fault.targets(line.node) || fault.targets_component(steps_.dependency));
+    });
+  }
+
   OutageExplanation& add(Rank rank, OutagePhase phase, const Milestone& from, const Milestone& until) {
     return found_.emplace_back(rank, phase, from, until);
   }
@@ -139,7 +148,7 @@ class TermExplainer {
       const std::optional<Milestone> noticed = first(step.logs, term_.holder, fault->start_s);
       if (fault->kind != "crash" || !noticed || setting.is_exceeded(step, noticed->at_s - fault->start_s)) continue;
       OutageExplanation& made = add(Rank::kDetection, OutagePhase::kDetection, fault_began(*fault), *noticed);
-      if (setting.fits(step, made.part.length_s())) made.blame(setting);
+      if (setting.fits(step, made.part.length_s()) && !follows_other_fault(*noticed, *fault)) made.blame(setting);
     }
   }
 
@@ -172,7 +181,8 @@ class TermExplainer {
       if (!is_in_effect) continue;
       if (!is_graceful && setting.fits(step, length_s)) {
         // If the takeover then waited for the end of the fault, a shorter timer would not have helped.
-        const bool has_waited = fault.undo_s > detected->at_s + kReactionS && fault.undo_s < until_s_;
+        const bool has_waited = (fault.undo_s > detected->at_s + kReactionS && fault.undo_s < until_s_) ||
+                                follows_other_fault(*detected, fault);
         if (!has_waited) add(Rank::kTimer, OutagePhase::kDetection, fault_began(fault), *detected).blame(setting);
         vacant_s_ = std::min(vacant_s_, fault.start_s);
         return;

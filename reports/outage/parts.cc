@@ -89,7 +89,10 @@ OutagePart part_of_piece(const RunEvidence& run, const LoadOutage& outage, const
     return part;
   std::vector<std::string> components = outage.components;
   if (part.phase == OutagePhase::kClient) components.resize(1);
-  part.warnings = warnings_during(run, part, components, is_explained ? piece.explanation->node : "");
+  // The warning that tells most, such as a failed health check, can come just before the first request fails.
+  OutagePart period = part;
+  if (piece.start_s == outage.start_s) period.start_s -= kOrderSlackS;
+  part.warnings = warnings_during(run, period, components, is_explained ? piece.explanation->node : "");
   return part;
 }
 

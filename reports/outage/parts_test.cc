@@ -98,6 +98,14 @@ TEST_F(OutagePartsTest, TimeBeforeAKillIsShownWithItsWarnings) {
   EXPECT_THAT(parts_.front().warnings, testing::IsEmpty());
 }
 
+TEST_F(OutagePartsTest, UnattributedTimeIsCountedWholeAndHasTheWarningThatBeganIt) {
+  fault("stall_disk postgres-0", 3, 10);
+  line(6.9, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
+  EXPECT_EQ(split("rows", 7, 12), "unattributed 3, unattributed 2");
+  EXPECT_THAT(advice_.cause, HasSubstr("cannot attribute 5 s, including 3 s during"));
+  EXPECT_THAT(advice_.cause, HasSubstr("postgres-0 is DOWN"));
+}
+
 TEST_F(OutagePartsTest, APrimaryThatDemotedItselfWaitsForItsDcs) {
   fault("stall_disk dcs-0, dcs-1, dcs-2", 3, 25);
   demote(17.5, 18);
@@ -206,6 +214,15 @@ TEST_F(OutagePartsTest, WithoutLogsAFailoverIsOnePartAndNamesNothing) {
   EXPECT_EQ(parts_[1].setting, "");
 }
 
+TEST_F(OutagePartsTest, RoutingLastsUntilTheOldPrimaryIsDroppedForGood) {
+  fault("kill postgres-0", 4, 50);
+  line(5, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
+  line(11, "loadbalancer-0", "Server postgres/postgres-0 is UP");
+  promote(12, "postgres-1");
+  line(15, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
+  EXPECT_THAT(split("rows", 4, 15.5), testing::EndsWith("routing 2, client 0.5"));
+}
+
 TEST_F(OutagePartsTest, TwoFailoversInOneOutage) {
   fault("kill postgres-0", 4, 50);
   promote(12, "postgres-1");
@@ -222,6 +239,25 @@ TEST_F(OutagePartsTest, ARestartInPlaceDoesNotDependOnTheTtl) {
   line(7, "postgres-0", kReady);
   EXPECT_EQ(split("rows", 4, 7), "detection 1, restart 2");
   EXPECT_EQ(parts_.front().setting, "stack.postgres.loop_wait");
+}
+
+TEST_F(OutagePartsTest, ATimerIsNotNamedIfAnotherFaultHeldUpTheDetection) {
+  plan({"stack.postgres.ttl=20s", "stack.postgres.loop_wait=5s",
+        "faults=[{at: 3s, do: pause, target: postgres.primary, program: patroni, for: 6s}]"});
+  fault("pause postgres-0", 3, 9);
+  fault("crash postgres-0", 5, 5.1);
+  line(9.25, "postgres-0", "INFO: starting primary after failure");
+  line(11, "postgres-0", kReady);
+  EXPECT_EQ(split("rows", 5, 11), "detection 4.25, restart 1.75");
+  EXPECT_EQ(parts_.front().setting, "");
+  EXPECT_THAT(advice_.cause, HasSubstr("after \"pause postgres-0\" was undone"));
+
+  forget();
+  fault("kill postgres-0", 4, 30);
+  fault("pause dcs-0, dcs-1, dcs-2", 7, 13);
+  promote(13.5, "postgres-1");
+  split("rows", 4, 14.5);
+  EXPECT_THAT(parts_, testing::Each(testing::Field(&OutagePart::setting, "")));
 }
 
 TEST_F(OutagePartsTest, TimeWithoutAQuorumIsNoElection) {
@@ -244,6 +280,13 @@ TEST_F(OutagePartsTest, VaultRoutesUntilItsStandbysKnowTheLeader) {
   EXPECT_EQ(split("vault.register", 4, 8.5), "detection 2, election 0.5, setup 0.5, routing 1, client 0.5");
   fault("skew_clock vault-2", 1, 30);
   EXPECT_EQ(split("vault.register", 4, 8.5), "failover 3.25, routing 0.75, client 0.5");
+}
+
+TEST_F(OutagePartsTest, AFaultThatWasNotInjectedSplitsNothing) {
+  fault("stall_disk vault-0", 4, 11);
+  fault("kill vault.leader", 9, 9.002);
+  history_.events.push_back({at(9.001), EventKind::kFaultNotProved, "kill vault.leader", "no node is vault.leader"});
+  EXPECT_EQ(split("vault.register", 4, 11), "unattributed 7");
 }
 
 TEST_F(OutagePartsTest, AFaultExplainsOnlyAnOutageThatSpansIt) {

@@ -51,6 +51,12 @@ void add_api_evidence(const History& history, const FaultRecord& fault, const la
   }
 }
 
+// For example, no node had the role of its target.
+bool was_not_injected(const FaultRecord& fault) {
+  return fault.proof == nullptr && fault.undo == nullptr && fault.end != nullptr && fault.disproof != nullptr &&
+         !fault.disproof->detail.starts_with("outcome unknown");
+}
+
 void add_roles_and_faults(const History& history, RunEvidence& run) {
   const auto time_of = [&](Instant at) { return seconds(at - history.origin); };
   for (const Event& event : history.events) {
@@ -58,7 +64,7 @@ void add_roles_and_faults(const History& history, RunEvidence& run) {
       run.roles[event.subject].push_back({time_of(event.at), names_in_event(event.detail)});
   }
   for (const FaultRecord& fault : fault_records(history)) {
-    if (fault.only_observes) continue;
+    if (fault.only_observes || was_not_injected(fault)) continue;
     RunEvidence::Fault made{fault.what, fault.kind, fault.nodes, time_of(fault.from)};
     if (fault.undo != nullptr || fault.end != nullptr) made.undo_s = time_of(fault.removal());
     if (fault.end != nullptr) made.end_s = time_of(fault.to);

@@ -69,6 +69,7 @@ class Validation {
       }
       action(fault, *vocabulary_.fault(*fault.kind));
       if (fault.target) fault_target(fault);
+      one_api_outage_at_a_time(fault);
       for (const Located<Trigger>& trigger : triggers_of(fault)) need_source(trigger);
       validate_triggers(fault, scenario_.faults, mistakes_);
       parameters(fault.parameters, vocabulary_.fault(*fault.kind)->parameters);
@@ -272,6 +273,15 @@ class Validation {
     need_other_end(fault);
     link_to_api(fault);
     validate_port(fault, stack_, vocabulary_, mistakes_);
+  }
+
+  void one_api_outage_at_a_time(const FaultEntry& fault) {
+    const auto is_timed_outage = [](const FaultEntry& one) { return *one.kind == kStopApi && !has_trigger(one); };
+    for (const FaultEntry& earlier : scenario_.faults) {
+      if (&earlier == &fault || !is_timed_outage(fault)) return;
+      if (is_timed_outage(earlier) && *earlier.at < fault.end() && *fault.at < earlier.end())
+        mistakes_.add(fault.at.source, "another stop_api is in place at that time; move this one, or merge the two");
+    }
   }
 
   void link_to_api(const FaultEntry& fault) {

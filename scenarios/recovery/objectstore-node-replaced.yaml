@@ -9,8 +9,8 @@ faults:
 duration: 36s
 checks:
   - {no_lost_acks: objectstore.put_get}
-  - {availability: objectstore.put_get, at_least: 97%}
+  - {outage: objectstore.put_get, at_most: 15s}  # a starting node tries unreachable drives again after 15 s
 fails_when:
   about: Three of the four drives are lost at once, which is more than the parity covers.
   set: ['faults=[{at: 8s, do: wipe, target: [objectstore-1, objectstore-2, objectstore-3], for: 3s, rebuild_within: 20s}]']
-  checks: [availability objectstore.put_get]
+  checks: [outage objectstore.put_get]

@@ -31,6 +31,18 @@ std::string component_of_entry(const language::FaultEntry& fault) {
   return component_named_by(fault.target ? targets_in(**fault.target).front() : *fault.kind);
 }
 
+// After a `crash` the supervisor restarts the program, so chamber only watches.
+Result<void> await_supervisors(const RunRequest& request, const std::vector<std::string>& nodes, Instant latest) {
+  const Wait wait{"the crashed nodes to work again", Deadline::in(latest - now()), request.stop, kLook, kLook};
+  return eventually(wait, [&]() -> Result<void> {
+    for (const std::string& node : nodes) {
+      Component* const component = request.platform.component_of(component_named_by(node));
+      if (component != nullptr) CHAMBER_TRY(component->examine(node, Deadline::in(std::chrono::seconds(5))));
+    }
+    return {};
+  });
+}
+
 std::optional<NodeStates::Tolerance> tolerance_of(const language::Plan& plan) {
   if (!*plan.within_tolerance) return std::nullopt;
   NodeStates::Tolerance tolerance;
@@ -290,7 +302,10 @@ Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, c
   roles_.fault_begins(entry, admitted->nodes);
   Result<void> ended = injection.run(admitted->nodes, admitted->random, outcomes_[index]);
   roles_.fault_ends(entry);
-  post_recoveries(entry);
+  // Attached runs have no events.
+  const bool is_awaited = entry.as && *entry.kind == "crash" && request_.guard == nullptr;
+  if (!is_awaited || await_supervisors(request_, admitted->nodes, time_of(*request_.plan.duration)))
+    post_recoveries(entry);
   if (request_.guard != nullptr) request_.guard->release(entry);
   return ended;
 }

@@ -33,6 +33,7 @@ TEST(ApiFaults, MistakesHaveAPlaceAndARemedy) {
        {std::pair("do: kill, target: kubernetes.api", "write `do: stop_api`"),
         {"do: partition_node, target: vault.leader, to: kubernetes.api", "use partition, delay or loss"},
         {"do: partition, target: vault.all, to: kubernetes.api, port: 8200", "remove `port`"},
+        {"do: stop_api}, {at: 3s, for: 5s, do: stop_api", "merge the two"},
         {"do: stop_api, target: vault.all", "target"}}) {
     const auto plan = plan_with_api_fault(fault);
     ASSERT_FALSE(plan) << fault;

@@ -15,6 +15,7 @@
 #include "harness/check/transactions/transactions.h"
 #include "harness/check/windows.h"
 #include "scenarios/words/check_word.h"
+#include "scenarios/words/invariants.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -53,6 +54,14 @@ Checks linearizable(const CheckRequest& request) {
       {.workload = request.subject(), .limits = limits_of(request), .accounts_for_writes = true});
 }
 
+// Whether the stack's settings let any read be stale, also without a fault. Then only the final reads prove a loss.
+bool stack_allows_stale_reads(const CheckRequest& request) {
+  return std::ranges::any_of(invariants_of(request.plan), [&](const Invariant& one) {
+    return one.check.kind == "linearizable" && *one.check.subject == request.subject() && !one.not_guaranteed.empty() &&
+           !one.needs_replication && !one.holds_between_faults;
+  });
+}
+
 // The invariant is content with the final state. A scenario that lists the check also wants most of the overwritten
 // values verified.
 Checks no_lost_acks(const CheckRequest& request) {
@@ -61,8 +70,8 @@ Checks no_lost_acks(const CheckRequest& request) {
   const bool is_listed = std::ranges::any_of(request.plan.checks, [&](const CheckEntry& listed) {
     return listed.kind == request.entry.kind && *listed.subject == request.subject();
   });
-  const bool are_reads_fresh =
-      !model.lags && !model.not_guaranteed.contains("linearizable") && !model.not_guaranteed.contains("no_stale_reads");
+  const bool are_reads_fresh = !model.lags && !model.not_guaranteed.contains("linearizable") &&
+                               !model.not_guaranteed.contains("no_stale_reads") && !stack_allows_stale_reads(request);
   const NoLostAcksOptions options{
       .workload = request.subject(), .every_read = are_reads_fresh, .needs_most_verified = is_listed};
   std::vector<Check> checks = CHAMBER_TRY(one(request.name(), check_no_lost_acks, options));

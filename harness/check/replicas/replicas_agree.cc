@@ -74,6 +74,18 @@ void report_disagreement(const History& history, const ComparedKey& key, Duratio
   }
 }
 
+// Nodes that share their storage, as MinIO's do, can agree on a damaged value.
+void report_shared_damage(const ComparedKey& key, CheckResult& result) {
+  const ReplicaValue& value = key.values.begin()->second;
+  const bool was_written = key.before || key.after;
+  if (!was_written || !value || value == key.before || value == key.after) return;
+  const std::string finding = fmt::format("for {} every node returned {}", key.name, replica_value_text(key, value));
+  add_finding(result, finding);
+  Violation& found = add_violation(result, ViolationClass::kWrongData);
+  found.ongoing = true;
+  if (found.detail.empty()) found.detail = finding;
+}
+
 CheckResult judge_comparison(const History& history, const ReplicaComparison& comparison) {
   CheckResult result;
   std::set<std::string> nodes;
@@ -85,7 +97,10 @@ CheckResult judge_comparison(const History& history, const ReplicaComparison& co
     ++compared;
     if (key.changed_at) ++changed;
     for (const auto& [node, value] : key.values) nodes.insert(node);
-    if (nodes_by_value(key).size() == 1) continue;
+    if (nodes_by_value(key).size() == 1) {
+      report_shared_damage(key, result);
+      continue;
+    }
     ++differing;
     report_disagreement(history, key, comparison.waited, result);
   }
@@ -102,6 +117,9 @@ CheckResult judge_comparison(const History& history, const ReplicaComparison& co
     result.judgement = Judgement::kFail;
     result.summary =
         fmt::format("the nodes differ in {} of {} keys; {}", differing, compared, result.violations.front().detail);
+  } else if (!result.violations.empty()) {
+    result.judgement = Judgement::kFail;
+    result.summary = result.violations.front().detail;
   } else if (!doubt.empty()) {
     result.summary = "other nodes answered, but " + doubt;
   } else if (compared == 0) {

@@ -4,9 +4,11 @@
 namespace chamber::test {
 namespace {
 
+constexpr const char* kPartition = "do: partition, to: store-0, for: 2s";
+
 class SharedStore : public ProjectTest {
  protected:
-  Ended run_with(const std::string& mistake) {
+  Ended run_with(const std::string& mistake, const std::string& fault = kPartition) {
     copy_in("harness/cli/services/shared_store.py");
     add_service("store", R"(run: [/usr/bin/python3, shared_store.py]
 port: 8000
@@ -21,7 +23,8 @@ workloads:
 )");
     add_scenario("cut", R"(stack: {store: 2}
 load: [{workload: store.items, rate: 30/s, keys: 2}]
-faults: [{at: 1s, do: partition, target: store-1, to: store-0, for: 2s}]
+faults: [{at: 1s, target: store-1, )" +
+                            fault + R"(}]
 duration: 6s
 checks: [{valid_reads: store.items}]
 )");
@@ -37,6 +40,11 @@ TEST_F(SharedStore, ACrashFailsTheRunAlthoughTheNodeRecovers) {
   EXPECT_EQ(judgement_of("replicas agree store.items"), "pass");
   fs::remove_all(last_run() / "logs");
   EXPECT_THAT(chamber({"check", last_run()}).out, testing::HasSubstr("server ended with signal 6"));
+}
+
+TEST_F(SharedStore, AQuickRestartDoesNotHideACrash) {
+  const Ended ended = run_with("aborts_on_stop", "do: restart");
+  EXPECT_EQ(judgement_of("no server crashed"), "fail") << ended.out << ended.err;
 }
 
 TEST_F(SharedStoreAtNight, ANodeWithAStaleCacheDisagrees) {

@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import signal
 import tempfile
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -32,5 +33,7 @@ class Handler(BaseHTTPRequestHandler):
     do_GET = do_PUT = serve
 
 
+if MISTAKE == "aborts_on_stop":
+    signal.signal(signal.SIGTERM, lambda *_: os.abort())
 HTTPServer.request_queue_size = 256
 HTTPServer(("", int(os.environ["PORT"])), Handler).serve_forever()

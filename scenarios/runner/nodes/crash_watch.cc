@@ -43,7 +43,9 @@ std::set<std::string> logging_processes(const Substrate& substrate, const NodeSp
 
 bool ended_by_defect(const ProcessState& state) {
   return std::ranges::any_of(std::array{SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE}, [&](int number) {
-    return state.ended_how.starts_with(fmt::format("signal {} ", number));
+    // A wrapper, such as a shell script, reports its child's signal in the exit code.
+    return state.ended_how.starts_with(fmt::format("signal {} ", number)) ||
+           state.ended_how == fmt::format("exit code {}", 128 + number);
   });
 }
 
@@ -53,7 +55,9 @@ class CrashWatch final : public Observer {
       : substrate_(request.platform.substrate()), recorder_(request.recorder) {
     for (const NodeSpec& node : substrate_.nodes()) {
       const Definition* const owner = find_definition(request.platform.definitions(), node.component);
-      const CrashLog unread(owner == nullptr ? std::vector<std::string>() : owner->crash_texts);
+      std::vector<std::string> texts = owner == nullptr ? std::vector<std::string>() : owner->crash_texts;
+      texts.emplace_back("chamber: the previous process died of signal ");  // from LocalNode::start()
+      const CrashLog unread(std::move(texts));
       for (const std::string& process : logging_processes(substrate_, node)) {
         const std::string path = substrate_.log_path(node.name, process);
         watched_.push_back({node.name, process, path, log_size_of(path), unread});

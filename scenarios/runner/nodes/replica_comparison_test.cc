@@ -114,6 +114,15 @@ TEST_F(ReplicasAgree, AValueThatNobodyWroteIsWrongData) {
   EXPECT_EQ(compare().violations.at(0).type, ViolationClass::kWrongData);
 }
 
+TEST(ReplicasNote, ADamagedValueFailsAlthoughAllNodesReturnIt) {
+  const ComparedKey key{.name = "key 0", .before = 1, .after = 2, .values = {{"a", 666}, {"b", 666}}};
+  History history;
+  history.events.push_back({{}, EventKind::kNote, replicas_check_name("kv"), replicas_note({.keys = {key}})});
+  const CheckResult found = replicas_agree_check("kv").run(history);
+  EXPECT_EQ(found.judgement, Judgement::kFail);
+  EXPECT_EQ(found.violations.at(0).type, ViolationClass::kWrongData);
+}
+
 TEST(StandbyReads, NeedOpenBaoAndStillForbidLostWrites) {
   const auto plan_with = [](const std::string& engine) {
     return language::make_plan({.file = "scenarios/defects/openbao-standby-stale-after-snapshot.yaml",
