@@ -94,7 +94,7 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
             "x.yaml:5:10: a fault of kill needs the key \"for\": The duration, after which the fault is removed.\n"
             "x.yaml:5:37: \"vault.leadr\" is not a target; did you mean \"vault.leader\"?");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: restart, target: vault-0, for: 1s}]"}),
-            "x.yaml:5:49: unknown key \"for\" in a fault of restart; known: at, do, target");
+            "x.yaml:5:49: unknown key \"for\" in a fault of restart; known: after, as, at, do, target, when, within");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: delay, target: vault.leader, add: 2m, for: 1s}]"}),
             "x.yaml:5:57: 2m is too large; the maximum is 1m");
   EXPECT_EQ(complaint({.duration = "25h"}), "x.yaml:6:11: 25h is too large; the maximum is 24h");

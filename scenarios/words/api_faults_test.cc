@@ -10,7 +10,8 @@ using testing::HasSubstr;
 
 Result<Plan> plan_with_api_fault(const std::string& fault) {
   const std::string text =
-      "about: A test.\nstack: {vault: 3, kubernetes: {nodes: 2}}\nload: [{workload: vault.register, rate: 10/s}]\n"
+      "name: api\nabout: A test.\nstack: {vault: 3, kubernetes: {nodes: 2}}\nload: [{workload: vault.register, rate: "
+      "10/s}]\n"
       "duration: 20s\nchecks: [{outage: vault.register, at_most: 1s}]\nfaults: [{at: 1s, for: 5s, " +
       fault + "}]\n";
   return make_plan({.file = "api.yaml", .text = text}, standard_vocabulary());
@@ -37,7 +38,7 @@ TEST(ApiFaults, MistakesHaveAPlaceAndARemedy) {
         {"do: stop_api, target: vault.all", "target"}}) {
     const auto plan = plan_with_api_fault(fault);
     ASSERT_FALSE(plan) << fault;
-    EXPECT_THAT(plan.error().message(), testing::AllOf(HasSubstr("api.yaml:6:"), HasSubstr(remedy)));
+    EXPECT_THAT(plan.error().message(), testing::AllOf(HasSubstr("api.yaml:7:"), HasSubstr(remedy)));
   }
 }
 

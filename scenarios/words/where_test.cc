@@ -97,7 +97,7 @@ TEST(Where, OnKindNodesAreWipedButNotReplaced) {
 TEST(Where, AWipeNeedsAVolumeAndAReplacementAnotherNode) {
   const auto mistake = [](const std::string& kind, const std::string& target) {
     const std::string text = fmt::format(
-        "about: tried\nstack: {{vault: 3, postgres: 1}}\nload: [{{workload: vault.register, rate: 5/s}}]\n"
+        "name: tried\nabout: tried\nstack: {{vault: 3, postgres: 1}}\nload: [{{workload: vault.register, rate: 5/s}}]\n"
         "faults: [{{at: 1s, do: {}, target: {}, for: 5s}}]\nduration: 20s\nchecks: [{{linearizable: "
         "vault.register}}]\n",
         kind, target);
