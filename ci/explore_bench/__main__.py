@@ -47,7 +47,8 @@ class Benchmark:
         self.end = time.monotonic() + LIMIT_S
 
     def call(self, log: str, *words: str) -> int:
-        with (self.out / f"{log}.log").open("a") as file, subprocess.Popen([*self.chamber, *words], stdout=file, stderr=file) as child:
+        command = [*self.chamber, *words]
+        with (self.out / f"{log}.log").open("a") as file, subprocess.Popen(command, stdout=file, stderr=file) as child:
             try:
                 return child.wait(max(0, self.end - time.monotonic()))
             except subprocess.TimeoutExpired:
@@ -79,7 +80,8 @@ class Benchmark:
         directory = self.out / chosen[0].name
         for finding in json.loads((directory / "result.json").read_text())["findings"]:
             if finding["status"] == "confirmed" and score.defect_of_finding(directory, finding):
-                return f"{finding['name']} ({'shrunk' if finding['shrunk'] else 'not shrunk'}): {self.replay(directory, finding)}."
+                size = "shrunk" if finding["shrunk"] else "not shrunk"
+                return f"{finding['name']} ({size}): {self.replay(directory, finding)}."
         return f"{chosen[0].name} confirmed no defect in {REFINE_MINUTES} more minutes."
 
     def replay(self, directory: pathlib.Path, finding: score.Json) -> str:

@@ -35,7 +35,8 @@ def defect_of(plan: Json, symptom: Json, run: pathlib.Path) -> str | None:
         case "replicas", "vault" if "stack.vault.standby_reads=true" in plan["settings"]:
             return "stale standby" if is_logged(run, "Installed remote snapshot") else None
         case "downtime", "vault.register" if "vault.step-down" in faults:
-            return "step-down without database" if any("loadbalancer" in fault or "postgres" in fault for fault in faults) else None
+            lacks_database = any("loadbalancer" in fault or "postgres" in fault for fault in faults)
+            return "step-down without database" if lacks_database else None
         case "data", "objectstore.put_get" if not any(fault.startswith("lose_power") for fault in faults):
             return "abandoned overwrite" if follows_unknown_write(run) else None
     return None
@@ -76,7 +77,8 @@ def of_search(directory: pathlib.Path) -> Score:
 
 def table(directories: list[pathlib.Path]) -> str:
     scores = {directory.name: of_search(directory) for directory in directories}
-    lines = ["| Search | Trials | Inconclusive | Runs an hour | Seen (in run) | Confirmed | Other findings |", "|---|--:|--:|--:|---|---|---|"]
+    lines = ["| Search | Trials | Inconclusive | Runs an hour | Seen (in run) | Confirmed | Other findings |",
+             "|---|--:|--:|--:|---|---|---|"]
     for name, one in scores.items():
         lists = ([f"{defect} ({number})" for defect, number in one.seen.items()], sorted(one.confirmed), one.others)
         cells = " | ".join(", ".join(items) or "none" for items in lists)
@@ -84,9 +86,11 @@ def table(directories: list[pathlib.Path]) -> str:
     seen = {defect for one in scores.values() for defect in one.seen}
     confirmed = {defect for one in scores.values() for defect in one.confirmed}
     missed = ", ".join(defect for defect in DEFECTS if defect not in seen) or "none"
+    inconclusive = sum(one.inconclusive for one in scores.values())
+    others = sum(len(one.others) for one in scores.values())
     lines += ["", f"Of {len(DEFECTS)} defects, {len(seen)} were seen and {len(confirmed)} confirmed. Missed: {missed}.",
-              f"Inconclusive trials: {sum(one.inconclusive for one in scores.values())} of {sum(one.trials for one in scores.values())}.",
-              f"Other findings, which count as false until they are explained: {sum(len(one.others) for one in scores.values())}."]
+              f"Inconclusive trials: {inconclusive} of {sum(one.trials for one in scores.values())}.",
+              f"Other findings, which count as false until they are explained: {others}."]
     return "\n".join(lines) + "\n"
 
 
