@@ -77,6 +77,29 @@ TEST_F(ExploreClassifier, AKnownDefectNeedsItsLogText) {
   EXPECT_EQ(dead_node(), Ending::kFailed);
 }
 
+TEST_F(ExploreClassifier, AKnownDefectNeedsTheLinkThatItsScenarioCuts) {
+  space_ = space_of({"vault-step-down-without-database"});
+  report_.record.engines = {{"vault", "vault", "1.21.4", "", {}}};
+  const auto outage_after = [&](const char* first, const char* second) {
+    trial_.faults = {{first}, {second}};
+    return ending_of("outage vault.register", {ViolationClass::kDown, 1});
+  };
+  EXPECT_EQ(outage_after("partition vault.all to=loadbalancer.all", "kill vault.leader"), Ending::kFailed);
+  EXPECT_EQ(outage_after("partition vault.standby.one", "vault.step-down"), Ending::kFailed);
+  EXPECT_EQ(outage_after("partition vault.leader to=loadbalancer.all", "vault.step-down"), Ending::kExplained);
+  EXPECT_EQ(outage_after("pause loadbalancer-0", "vault.step-down"), Ending::kExplained);
+}
+
+TEST_F(ExploreClassifier, ACommonLogTextAloneExplainsNothing) {
+  report_.logged_defect_texts = {"continue to run as a leader because failsafe mode is enabled",
+                                 "promoted self to leader"};
+  trial_.faults = {{"pause postgres.replica.one"}, {"partition postgres.primary"}};
+  EXPECT_EQ(ending_of("outage postgres.append", {ViolationClass::kDown, 1}), Ending::kFailed);
+  EXPECT_EQ(ending_of("no split brain", {ViolationClass::kUnsafe, 1}), Ending::kFailed);
+  trial_.faults = {{"pause postgres.primary program=patroni"}};
+  EXPECT_EQ(ending_of("no split brain", {ViolationClass::kUnsafe, 1}), Ending::kExplained);
+}
+
 TEST_F(ExploreClassifier, OnlyAnUnacknowledgedCommitMayVanish) {
   Violation stale{ViolationClass::kStale, 1};
   stale.operations.emplace_back().outcome = "unknown";

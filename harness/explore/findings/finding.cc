@@ -1,6 +1,7 @@
 #include "harness/explore/findings/finding.h"
 
-#include "chaos/shrink.h"
+#include <numeric>
+
 #include "harness/cell/target_list.h"
 #include "harness/explore/plan/scenario_text.h"
 
@@ -112,8 +113,15 @@ class Investigation {
   Result<bool> confirm(Finding& finding) {
     finding.hits = finding.runs = 0;
     int misses = 0;
+    int blind = 0;
     while (finding.hits < kHitsToConfirm && misses <= kMostConfirmations - kHitsToConfirm) {
       const Record* const record = CHAMBER_TRY(outcome(Stage::kConfirm, finding.trial));
+      // Such a run could not have shown the symptom. After too many, the candidate stays open.
+      const Ending ending = record->result.ending;
+      if (ending == Ending::kError || (ending == Ending::kBusy && finding.symptom.kind >= SymptomKind::kUnhealthy)) {
+        if (++blind == kMostConfirmations) return fail(ErrorKind::kUnavailable, "too many runs had no verdict");
+        continue;
+      }
       ++finding.runs;
       if (const Symptom* const symptom = hit_in(*record)) {
         ++finding.hits;
@@ -139,15 +147,33 @@ class Investigation {
     return std::optional<bool>();
   }
 
+  // `kept` without one fault, if that still fails. Each such plan runs once before any runs again, because most
+  // failures repeat at once.
+  Result<std::vector<std::size_t>> without_one(const std::vector<std::size_t>& kept) {
+    std::vector<int> passes(kept.size());
+    for (int tries = 0; tries < kMostTries; ++tries) {
+      for (std::size_t i = 0; i < kept.size(); ++i) {
+        std::vector<std::size_t> part = kept;
+        std::erase(part, kept[i]);
+        // The baseline had no fault, and an event needs the fault that causes it.
+        if (part.empty() || !finding_.trial.faults[part.front()].when.empty() || passes[i] == kPassesToReject) continue;
+        const Trial smaller = with_time_to_heal(with_only(finding_.trial, part));
+        const Record* const record = CHAMBER_TRY(outcome(Stage::kShrink, smaller));
+        if (hit_in(*record) != nullptr) return part;
+        if (record->result.is_conclusive()) ++passes[i];
+      }
+    }
+    return kept;
+  }
+
   Result<void> remove_faults() {
     const Trial whole = finding_.trial;
-    const auto still_fails = [&](const std::vector<std::size_t>& kept) -> Result<bool> {
-      // The baseline had no fault, and an event needs the fault that causes it.
-      if (kept.empty() || !whole.faults[kept.front()].when.empty()) return false;
-      return CHAMBER_TRY(fails(Stage::kShrink, with_time_to_heal(with_only(whole, kept)), kPassesToReject))
-          .value_or(false);
-    };
-    const std::vector<std::size_t> kept = CHAMBER_TRY(shrink(whole.faults.size(), still_fails, [] { return true; }));
+    std::vector<std::size_t> kept(whole.faults.size());
+    std::iota(kept.begin(), kept.end(), 0);
+    for (std::size_t before = 0; before != kept.size();) {
+      before = kept.size();
+      kept = CHAMBER_TRY(without_one(kept));
+    }
     if (kept.size() < whole.faults.size()) {
       Finding smaller = finding_;
       smaller.trial = with_time_to_heal(with_only(whole, kept));
@@ -206,12 +232,24 @@ class Investigation {
   std::vector<const Record*> unread_;
 };
 
+// A run that investigates a candidate can show another failure. That one is a candidate too, but its own runs add none.
+bool is_candidate_among(const Records& records, const Record& record) {
+  if (record.trial.faults.empty() || record.result.symptoms.empty() || record.stage > Stage::kShrink) return false;
+  if (record.stage < Stage::kConfirm) return true;
+  const auto first = std::ranges::find(records, record.candidate, &Record::number);
+  if (first == records.end() || first->stage >= Stage::kConfirm || first->result.symptoms.empty()) return false;
+  const Symptom& sought = first->result.symptoms.front();
+  const Symptom& shown = record.result.symptoms.front();
+  return record.stage == Stage::kConfirm ? !shown.is_like(sought) : shown.kind < sought.kind;
+}
+
 }  // namespace
 
 std::vector<Finding> findings_of(const Space& space, const Records& records) {
   std::vector<Finding> findings;
   for (const Record& record : records) {
-    if (record.trial.faults.empty() || record.stage >= Stage::kConfirm || record.result.symptoms.empty()) continue;
+    if (!is_candidate_among(records, record)) continue;
+    if (std::ranges::count(findings, finding_name(space, record), &Finding::name) > 0) continue;
     const Symptom& symptom = record.result.symptoms.front();
     const auto same = std::ranges::find_if(findings, [&](const Finding& earlier) {
       if (earlier.standing != Standing::kConfirmed && !earlier.next) return false;

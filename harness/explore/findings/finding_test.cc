@@ -52,6 +52,19 @@ TEST_F(ExploreFinding, IsConfirmedShrunkAndNamesItsSettings) {
     EXPECT_THAT(page, testing::AllOf(HasSubstr("&lt;b&gt;"), testing::Not(HasSubstr("<b>\n"))));
 }
 
+TEST_F(ExploreFinding, RunsWithoutAVerdictDismissNothing) {
+  for (const Ending ending : {Ending::kBusy, Ending::kError}) {
+    const auto until = [&](int last) {
+      return investigated(failure_if(true, SymptomKind::kUnhealthy), [&](const Record& one) {
+        return one.number <= last ? TrialResult{ending} : failure_if(true, SymptomKind::kUnhealthy);
+      });
+    };
+    EXPECT_EQ(until(5).standing, Standing::kConfirmed);
+    EXPECT_EQ(until(100).standing, Standing::kOpen);
+    EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+  }
+}
+
 TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
   const auto fails_in = [&](const std::set<int>& numbers) {
     return investigated(failure_if(true), [&](const Record& one) { return failure_if(numbers.contains(one.number)); });
@@ -62,9 +75,20 @@ TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
   EXPECT_EQ(summary().verdict, Judgement::kPass);
 }
 
-TEST_F(ExploreFinding, AnotherFailureConfirmsNothing) {
+TEST_F(ExploreFinding, AnotherFailureConfirmsNothingButIsACandidate) {
   const auto crashes = [](const Record&) { return failure_if(true, SymptomKind::kCrash); };
-  EXPECT_EQ(investigated(failure_if(true), crashes).standing, Standing::kNotRepeated);
+  const Finding crash = investigated(failure_if(true), crashes);
+  EXPECT_EQ(std::pair(crash.standing, crash.symptom.kind), std::pair(Standing::kConfirmed, SymptomKind::kCrash));
+  const Summary result = summary();
+  ASSERT_EQ(result.findings.size(), 2U);
+  EXPECT_EQ(result.findings[1].standing, Standing::kNotRepeated);
+}
+
+TEST_F(ExploreFinding, KeepsALossThatOnlyAConfirmationShowed) {
+  const auto loses_once = [](const Record& one) { return failure_if(one.number == 2, SymptomKind::kData, "lost"); };
+  const Finding loss = investigated(failure_if(true, SymptomKind::kDowntime, "down"), loses_once);
+  EXPECT_EQ(loss.standing, Standing::kSeenOnce);
+  EXPECT_THAT(summary().kept, testing::Contains(2));
 }
 
 TEST_F(ExploreFinding, KeepsLostDataThatWasSeenOnce) {
@@ -78,6 +102,14 @@ TEST_F(ExploreFinding, OnePassDoesNotRejectASmallerPlan) {
     return failure_if(is_part_of({"pause vault.leader"}, record.trial.combination()) && ++runs[record.trial.id()] > 1);
   });
   EXPECT_THAT(finding.trial.combination(), ElementsAre("pause vault.leader"));
+}
+
+TEST_F(ExploreFinding, FindsTwoOfThreeFaultsInSevenRuns) {
+  const Finding finding = investigated(failure_if(true), [](const Record& record) {
+    return failure_if(is_part_of({"pause vault.leader", "kill vault.leader"}, record.trial.combination()));
+  });
+  EXPECT_EQ(finding.trial.faults.size(), 2U);
+  EXPECT_EQ(std::ranges::count(records_, Stage::kShrink, &Record::stage), 7);
 }
 
 TEST_F(ExploreFinding, KeepsTheFaultThatAnEventNeeds) {
@@ -105,6 +137,13 @@ TEST_F(ExploreFinding, ASearchReportsOneDefectOnceAndGoesOn) {
   EXPECT_EQ(result.findings[0].trial.faults.size(), 1U);
   EXPECT_FALSE(result.findings[0].duplicates.empty());
   EXPECT_GT(result.searched, 30);
+}
+
+TEST_F(ExploreFinding, ALossWithoutAFaultIsNoPass) {
+  records_ =
+      searched(space_, 2, [](const Record& one) { return failure_if(one.number == 1, SymptomKind::kData, "lost"); });
+  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+  EXPECT_THAT(summary().headline, HasSubstr("Trial 1 (as-written) failed without a fault"));
 }
 
 TEST_F(ExploreFinding, AnEmptySearchSaysWhatItCovered) {

@@ -6,6 +6,7 @@
 #include "harness/explore/plan/base.h"
 #include "reports/run/known_defects.h"
 #include "scenarios/language/catalogue.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::explore {
 namespace {
@@ -19,6 +20,11 @@ bool fits_pattern(const std::string& pattern, const Step& step) {
   std::vector<std::string> words = words_of(step.move);
   const bool has_target = words.size() > 1 && words[1].find('=') == std::string::npos;
   words.push_back(component_named_by(words.at(has_target ? 1 : 0)));
+  for (std::string ends : words_of(step.move)) {
+    if (!ends.starts_with("to=")) continue;
+    for (const char separator : {'[', ',', ']'}) std::ranges::replace(ends, separator, ' ');
+    for (const std::string& end : words_of(ends.substr(3))) words.push_back("to=" + component_named_by(end));
+  }
   return std::ranges::all_of(words_of(pattern), [&](std::string choices) {
     std::ranges::replace(choices, '|', ' ');
     return std::ranges::find_first_of(words, words_of(choices)) != words.end();
@@ -34,17 +40,28 @@ bool has_faults(const std::vector<std::string>& patterns, std::vector<Step> faul
   return true;
 }
 
+bool is_fault_of_pods(const std::string& kind) {
+  const language::FaultSpec* const spec = language::standard_vocabulary().fault(kind);
+  return spec != nullptr && std::ranges::count(spec->requirements, Capability::kPods, &Requirement::capability) > 0;
+}
+
 std::vector<std::string> trigger_of(const language::KnownDefect& defect, const document::Node& scenario) {
   std::vector<std::string> patterns;
   const document::Node* const faults = scenario.find("faults");
+  // A log text replaces the faults, but it does not make a defect on Kubernetes a local one.
+  if (defect.log && defect.after && is_fault_of_pods(**defect.after)) patterns.push_back(**defect.after);
   if (defect.log || faults == nullptr) return patterns;
   for (const document::Node& fault : faults->items) {
     const document::Node* const kind = fault.find("do");
     const document::Node* const target = fault.find("target");
-    if (kind == nullptr || (defect.after && **defect.after != kind->text)) continue;
+    if (kind == nullptr) continue;
     patterns.push_back(kind->text);
-    if (target != nullptr)
-      patterns.back() += " " + (target->text.ends_with(".all") ? target->text : component_named_by(target->text));
+    if (target == nullptr) continue;
+    const std::string component = component_named_by(target->text);
+    patterns.back() += " " + (target->text.ends_with(".all") ? target->text : component);
+    const document::Node* const to = fault.find("to");
+    if (to != nullptr && !to->text.empty() && component_named_by(to->text) != component)
+      patterns.back() += " to=" + component_named_by(to->text);
   }
   return patterns;
 }

@@ -22,7 +22,10 @@ constexpr Turns kServiceTurns{Stage::kPair, Stage::kPair, Stage::kSingle, Stage:
 
 // The same for every seed, so that shards never overlap.
 bool is_in_shard(const Trial& trial, const Planning& planning) {
-  Random hash = Random(0).fork(fmt::format("{} {}", trial.variant, fmt::join(trial.combination(), ";")));
+  std::vector<std::string> faults = trial.combination();
+  // Only the shard that ran a trial knows its events. Every shard runs the baselines.
+  if (faults.size() > 1 && !trial.faults.back().when.empty()) faults.pop_back();
+  Random hash = Random(0).fork(fmt::format("{} {}", trial.variant, fmt::join(faults, ";")));
   return static_cast<int>(hash.below(static_cast<std::uint64_t>(planning.shards))) + 1 == planning.shard;
 }
 

@@ -45,6 +45,14 @@ TEST(ExploreSpace, EveryListedVariantAndFaultFitsSomeStack) {
   }
 }
 
+TEST(ExploreSpace, LeavesOutVariantsThatThePinnedVersionLacks) {
+  const Space space = space_of({"postgres-switchover"});
+  EXPECT_EQ(std::ranges::count(space.variants, "quorum", &Variant::name), 0);
+  EXPECT_EQ(std::ranges::count(space.variants, "priorities", &Variant::name), 0);
+  EXPECT_EQ(std::ranges::count(space.variants, "strict", &Variant::name), 1);
+  EXPECT_THAT(space.left_out, testing::Contains(testing::HasSubstr("needs Patroni 4.0 or later")));
+}
+
 TEST(ExploreSpace, VariesAUsersSettingsOnlyOnRequest) {
   SpaceRequest request{"postgres-switchover", "", {"stack.postgres.failsafe=false", "stack.postgres.ttl=12s"}};
   const Space kept = space_of(request);
@@ -115,6 +123,19 @@ TEST(ExplorePlanner, ShardsShareNoTrialWhateverTheirSeeds) {
   const auto second = with_faults_in(searched(space, 4, always_passes, {2, 2, 2}));
   EXPECT_GT(std::min(first.size(), second.size()), 10U);
   for (const std::string& trial : first) EXPECT_FALSE(second.contains(trial)) << trial;
+}
+
+TEST(ExplorePlanner, OneShardGetsAllEventsOfATrial) {
+  const Space space = space_of({.like = "vault-step-down", .vary = false});
+  Records ended(3);  // the baseline, and the two turns before that of the events
+  ended[1].stage = ended[2].stage = Stage::kSingle;
+  ended[1].trial.faults = {{"kill vault.leader", 2s, 10s}};
+  ended[1].result.events = {{"vault.elected", 4s}};
+  ended[2].trial.faults = {{"pause vault.leader", 2s, 10s}};
+  int aiming = 0;
+  for (int shard = 1; shard <= 3; ++shard)
+    aiming += next_trial(space, {1, shard, 3}, ended, {}).value().stage == Stage::kEvent ? 1 : 0;
+  EXPECT_EQ(aiming, 1);
 }
 
 TEST(ExplorePlanner, DropsAVariantThatFailsWithoutAFault) {

@@ -2,11 +2,13 @@
 
 #include "fixtures/platform/component_file.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/servers/catalogue.h"
 #include "harness/cell/target_list.h"
 #include "harness/explore/findings/known.h"
 #include "harness/explore/plan/base.h"
 #include "harness/explore/plan/moves.h"
 #include "harness/explore/plan/scenario_text.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
@@ -67,14 +69,29 @@ Result<void> add_upstream_timeouts(Space& space, const Base& base, const languag
   return {};
 }
 
-void add_variants(Space& space, const SpaceRequest& request, const std::vector<Variant>& variants) {
+// The reader compares a setting only with a version that is written.
+Result<std::vector<std::string>> unwritten_versions(const language::ResolvedComponent& component) {
+  std::vector<std::string> settings;
+  for (const std::string& server : language::standard_vocabulary().component(component.name)->version_settings) {
+    if (!language::text_of(component.settings, server).empty()) continue;
+    const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
+    const servers::Entry entry = CHAMBER_TRY(catalogue.find(server));
+    settings.push_back(fmt::format("stack.{}.{}={}", component.name, server, entry.pinned));
+  }
+  return settings;
+}
+
+void add_variants(Space& space, const SpaceRequest& request, const std::vector<Variant>& variants,
+                  const std::vector<std::string>& versions) {
   const auto path_of = [](const std::string& setting) { return setting.substr(0, setting.find('=')) + "."; };
   const auto is_given = [&](const std::string& setting) {
     return std::ranges::any_of(request.overrides,
                                [&](const std::string& given) { return path_of(given) == path_of(setting); });
   };
   for (const Variant& variant : variants) {
-    const auto read = read_trial(space, {.settings = variant.settings});
+    Trial trial{.settings = versions};
+    trial.settings.insert(trial.settings.end(), variant.settings.begin(), variant.settings.end());
+    const auto read = read_trial(space, trial);
     if (read && std::ranges::none_of(variant.settings, is_given)) {
       space.variants.push_back(variant);
       continue;
@@ -160,8 +177,10 @@ Result<Space> make_space(const SpaceRequest& request) {
   for (const language::ResolvedComponent& component : base.stack.components) {
     ComponentData data = CHAMBER_TRY(read_component_data(component.name));
     CHAMBER_CHECK(add_upstream_timeouts(space, base, component));
-    if (varies && (component.name == space.focus || space.members.at(space.focus).is_own))
-      add_variants(space, request, data.variants);
+    if (varies && (component.name == space.focus || space.members.at(space.focus).is_own)) {
+      const std::vector<std::string> versions = CHAMBER_TRY(unwritten_versions(component));
+      add_variants(space, request, data.variants, versions);
+    }
     std::ranges::copy_if(data.known, std::back_inserter(space.known),
                          [&](const Explanation& one) { return request.known_defects || one.server.empty(); });
     if (component.declaration) data.faults = own_actions(space, base, component.name);

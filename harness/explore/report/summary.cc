@@ -69,6 +69,10 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
   if (count(Standing::kConfirmed) > 0)
     return {Judgement::kFail,
             fmt::format("{} in {}.", plural(count(Standing::kConfirmed), "confirmed finding"), trials)};
+  const auto grave_baseline = std::ranges::find_if(summary.trials, [](const Record& record) {
+    const std::vector<Symptom>& symptoms = record.result.symptoms;
+    return record.stage == Stage::kBaseline && !symptoms.empty() && symptoms.front().kind <= SymptomKind::kCrash;
+  });
   std::string doubt;
   if (count(Standing::kSeenOnce) > 0) {
     doubt = "Data was lost, but the loss could not be confirmed.";
@@ -77,6 +81,9 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
                         plural(count(Standing::kOpen), "unconfirmed candidate"));
   } else if (base_is_dropped) {
     doubt = "The stack does not pass without a fault.";
+  } else if (grave_baseline != summary.trials.end()) {
+    doubt = fmt::format("Trial {} ({}) failed without a fault; see its run.", grave_baseline->number,
+                        grave_baseline->trial.variant);
   } else if (summary.searched == 0) {
     doubt = "No trial with a fault has ended; give the search more time.";
   } else if (2 * summary.inconclusive > summary.searched) {
