@@ -244,6 +244,19 @@ class TermExplainer {
     return (was_stopping || was_away) && sign.at_s < back_s ? sign : *back;
   }
 
+  // With the Kubernetes API as its DCS, Patroni runs its loop on a cache. Its usual lines then do not show that the API
+  // is back, so the wait lasts until the node's last loss during that fault.
+  [[nodiscard]] double last_loss_s(const Milestone& lost, const std::vector<Milestone>& losses) const {
+    double last_s = lost.at_s;
+    for (const Fault& fault : run_.faults) {
+      if (!fault.takes_api_from(lost.node) || !fault.overlaps(lost.at_s, lost.at_s)) continue;
+      for (const Milestone& later : losses) {
+        if (later.node == lost.node && fault.overlaps(later.at_s, later.at_s)) last_s = std::max(last_s, later.at_s);
+      }
+    }
+    return last_s;
+  }
+
   void add_dependency() {
     const std::optional<Milestone> demoted = first(steps_.demoted.logs, term_.holder);
     // The holder's own wait counts unless a fault of its own explains it. Then the successor's is what matters.
@@ -257,8 +270,8 @@ class TermExplainer {
     double covered_s = -kNeverS;
     for (const Milestone& lost : losses) {
       if (lost.at_s <= covered_s) continue;
-      const Milestone until =
-          end_of_wait(lost, first(steps_.dependency_back, lost.node, std::max(lost.at_s, vacant_s_)));
+      const double away_s = std::max(last_loss_s(lost, losses), vacant_s_);
+      const Milestone until = end_of_wait(lost, first(steps_.dependency_back, lost.node, away_s));
       covered_s = until.at_s;
       OutageExplanation& made = add(Rank::kDependency, OutagePhase::kDependency, lost, until);
       made.node = lost.node;
