@@ -77,14 +77,27 @@ TEST_F(ApiWaitsTest, ADemotionNamesFailsafe) {
   }
 }
 
-TEST_F(ApiWaitsTest, AFailsafePrimaryThatIsDroppedNamesTheStore) {
+TEST_F(ApiWaitsTest, LinesFromPatronisCacheDoNotEndTheWait) {
+  take_api("postgres");
+  demote(6, 7);
+  for (int s = 6; s < 27; s += 2) {
+    line(s + 0.1, "postgres-0", "INFO: Lock owner: postgres-0; I am postgres-0");
+    line(s + 2, "postgres-0", "ERROR: Error communicating with DCS");
+  }
+  line(30.5, "postgres-0", "INFO: Lock owner: postgres-0; I am postgres-0");
+  promote(31, "postgres-1");
+  EXPECT_THAT(split("rows", 6, 32.5), testing::StartsWith("dependency 24.5"));
+  EXPECT_EQ(remedy(), "stack.postgres.failsafe=true");
+}
+
+TEST_F(ApiWaitsTest, AFailsafePrimaryThatIsDroppedNamesItsTtl) {
   take_api("postgres", {"stack.postgres.failsafe=true"});
   line(12, "loadbalancer-0", "Server postgres/postgres-0 is DOWN, reason: Layer7 wrong status, code: 503");
   line(20, "loadbalancer-0", "Server postgres/postgres-0 is UP, reason: Layer7 check passed");
   EXPECT_EQ(split("rows", 12, 20), "unattributed 8");
   line(6, "postgres-0", "INFO: continue to run as a leader because failsafe mode is enabled");
   EXPECT_EQ(split("rows", 12, 20), "dependency 8");
-  EXPECT_EQ(remedy(), "stack.postgres.store=etcd");
+  EXPECT_EQ(remedy(), "stack.postgres.ttl=30s");
 }
 
 TEST_F(ApiWaitsTest, TheFaultExplainsOnlyAnOutageThatSpansIt) {
