@@ -41,8 +41,7 @@ bool has_faults(const std::vector<std::string>& patterns, std::vector<Step> faul
 }
 
 bool is_fault_of_pods(const std::string& kind) {
-  const language::FaultSpec* const spec = language::standard_vocabulary().fault(kind);
-  return spec != nullptr && std::ranges::count(spec->requirements, Capability::kPods, &Requirement::capability) > 0;
+  return language::standard_vocabulary().fault_requires(kind, Capability::kPods);
 }
 
 std::vector<std::string> trigger_of(const language::KnownDefect& defect, const document::Node& scenario) {

@@ -162,8 +162,11 @@ Node component_keys(const language::ResolvedComponent& component, Base& base) {
       note_settings(entry.value, fmt::format("stack.{}.{}", component.name, entry.key), base);
   }
   set_key(keys, "nodes", std::to_string(*component.nodes));
-  // A timeout that only follows from the version would stretch the trial's times again.
+  // A finding must keep its versions when newer ones become current.
+  if (language::is_current_version(component.version.source)) set_key(keys, "version", *component.version);
   for (const auto& [name, setting] : component.settings.all()) {
+    if (language::is_current_version(setting.source)) set_key(keys, name, to_text(*setting));
+    // A timeout that only follows from the version would stretch the trial's times again.
     if (!setting.source.is_default() && keys.find(name) == nullptr && spec.timing &&
         std::ranges::count(spec.timing->settings, name) > 0)
       set_key(keys, name, to_text(*setting));

@@ -28,7 +28,8 @@ void add_event(const Space& space, const Trial& trial, const Step& step, Feature
   const auto event = std::ranges::find(events, step.when, &language::EventSpec::name);
   // An activity can be interrupted, and a mere change of state cannot.
   const double weight = move.weight * (event != events.end() && !event->ended_by.empty() ? 8 : 3);
-  features["on " + step.when] = weight;
+  // Rare events follow long faults, and would lose to another short trial at a common one.
+  features["on " + step.when] = 4 * weight;
   features[fmt::format("{} {} on {}", move.effect, move.target, step.when)] = weight;
   // Otherwise the shortest fault would always win. The exact length also tells which fault ends first.
   if (length_class(space.member_of(step), step.length) >= 2)

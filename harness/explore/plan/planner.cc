@@ -119,8 +119,10 @@ std::optional<Record> next_trial(const Space& space, const Planning& planning, c
   for (const Variant& variant : space.variants) {
     const Baseline baseline = baseline_of(variant.name, ended);
     if (baseline == Baseline::kUsable) usable.push_back(variant);
-    const Trial trial{variant.name, variant.settings};
+    Trial trial{variant.name, variant.settings};
     const auto is_its = [&](const Record& record) { return record.trial.variant == variant.name; };
+    // At a low rate, the first one may have had too few operations for a verdict.
+    if (std::ranges::any_of(ended, is_its)) trial.calm *= 4;
     if (baseline == Baseline::kOpen && std::ranges::none_of(running, is_its) && trial.duration() <= planning.longest)
       return Record{.stage = Stage::kBaseline, .trial = trial};
   }

@@ -45,6 +45,11 @@ TEST(ExploreSpace, EveryListedVariantAndFaultFitsSomeStack) {
   }
 }
 
+TEST(ExploreSpace, KeepsCurrentVersions) {
+  const Space space = space_of({"postgres-switchover", "", {"stack.versions=current"}});
+  EXPECT_EQ(std::ranges::count(space.variants, "quorum", &Variant::name), 1);
+}
+
 TEST(ExploreSpace, LeavesOutVariantsThatThePinnedVersionLacks) {
   const Space space = space_of({"postgres-switchover"});
   EXPECT_EQ(std::ranges::count(space.variants, "quorum", &Variant::name), 0);

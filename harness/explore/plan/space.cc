@@ -72,8 +72,10 @@ Result<void> add_upstream_timeouts(Space& space, const Base& base, const languag
 // The reader compares a setting only with a version that is written.
 Result<std::vector<std::string>> unwritten_versions(const language::ResolvedComponent& component) {
   std::vector<std::string> settings;
-  for (const std::string& server : language::standard_vocabulary().component(component.name)->version_settings) {
-    if (!language::text_of(component.settings, server).empty()) continue;
+  const language::ComponentSpec& spec = *language::standard_vocabulary().component(component.name);
+  for (const std::string& server : spec.version_settings) {
+    const bool is_operator = spec.operator_choice && spec.operator_choice->value == server;  // never on `local`
+    if (is_operator || !language::text_of(component.settings, server).empty()) continue;
     const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
     const servers::Entry entry = CHAMBER_TRY(catalogue.find(server));
     settings.push_back(fmt::format("stack.{}.{}={}", component.name, server, entry.pinned));

@@ -193,7 +193,8 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
 }
 
 std::string scenario_path(const Finding& finding) {
-  return finding.standing <= Standing::kSeenOnce ? "findings/" + finding.name + ".yaml" : "";
+  const bool is_open_loss = finding.standing == Standing::kOpen && finding.symptom.type == "lost";
+  return finding.standing <= Standing::kSeenOnce || is_open_loss ? "findings/" + finding.name + ".yaml" : "";
 }
 
 std::string summary_json(const Summary& summary) {
