@@ -13,6 +13,8 @@ from typing import Any
 NOBODY = 65534
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
+CACHES = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+OUR_SERVERS = Path(os.environ.get("CHAMBER_CACHE") or CACHES / "chamber") / "servers"
 
 # Building Alertmanager takes minutes. Where these servers are only looked for and never started, a script that prints
 # the version takes their place.
@@ -50,6 +52,12 @@ def make_home(home: Path, names: Sequence[str], placeholders: bool) -> None:
         if placeholders and name in PLACEHOLDERS:
             program, version = PLACEHOLDERS[name]
             write_script(home / "bin" / program, f"echo '{version}'")
+            continue
+        if "@" in name:
+            subprocess.run(["chamber", "servers", "get", name], check=True)
+            version = Path(*name.split("@"))
+            if (OUR_SERVERS / version).exists() and not (cache / version).exists():  # otherwise it is the default one
+                shutil.copytree(OUR_SERVERS / version, cache / version, symlinks=True, copy_function=link_or_copy)
             continue
         choices = [name, "standin"] if name == "zitadel" else [name]
         if not here.keys() & set(choices):
