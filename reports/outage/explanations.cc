@@ -30,6 +30,7 @@ class TermExplainer {
     add_shutdown();
     add_crash();
     if (term_.takeover && !returns()) add_detection();
+    add_lease();
     add_waits_for_holder();
     add_restart();
     add_dependency();
@@ -191,6 +192,17 @@ class TermExplainer {
           last_undone(fault.start_s, detected->at_s, &fault) == nullptr)
         add(Rank::kDetection, OutagePhase::kDetection, fault_began(fault), *detected);
     }
+  }
+
+  // A lease that its holder released did not have to expire. A holder that still ran may have renewed it.
+  void add_lease() {
+    if (successor_.empty() || returns() || first(steps_.lease_released, term_.holder)) return;
+    const std::optional<Milestone> awaited = first(steps_.lease_awaited.logs, successor_);
+    const std::optional<Milestone> taken =
+        awaited ? first(steps_.lease_taken, successor_, awaited->at_s) : std::nullopt;
+    if (!taken || taken->at_s - awaited->at_s < kReactionS) return;
+    OutageExplanation& made = add(Rank::kTimer, OutagePhase::kLease, *awaited, *taken);
+    if (vacant_s_ <= awaited->at_s) made.blame(run_.settings.at(steps_.lease_awaited.setting));
   }
 
   void add_waits_for_holder() {

@@ -18,6 +18,7 @@ enum class OutagePhase : std::uint8_t {
   kDetection,
   kRestart,
   kElection,
+  kLease,
   kFailover,
   kRouting,
   kClient,

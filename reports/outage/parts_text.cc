@@ -18,11 +18,12 @@ struct OutagePhaseName {
   const char* doc;
 };
 
-constexpr std::array<OutagePhaseName, 11> kOutagePhases{{
+constexpr std::array<OutagePhaseName, 12> kOutagePhases{{
     {OutagePhase::kFault, "fault", "waiting for the fault to end", "No node took over until the fault was undone."},
     {OutagePhase::kDetection, "detection", "detection", "Until the failure was noticed."},
     {OutagePhase::kRestart, "restart", "restart", "A server started again."},
     {OutagePhase::kElection, "election", "election", "Until a new leader was chosen."},
+    {OutagePhase::kLease, "lease", "waiting for the lease", "Until the old leader's lease had expired."},
     {OutagePhase::kFailover, "failover", "detection and election", "Both, where no log separates them."},
     {OutagePhase::kRouting, "routing", "routing", "Until requests were routed to the new leader."},
     {OutagePhase::kClient, "client", "client recovery", "Until the client or the dependent service recovered."},

@@ -24,7 +24,7 @@ class CloudNativePg(Postgres):
     def install_operator(self) -> None:
         releases = sorted(cache().glob("servers/cloudnative-pg/*/share/releases/cnpg-*.yaml"))
         require(releases, "the operator is not installed; run chamber servers get cloudnative-pg")
-        server = releases[-1].parents[2]
+        server = releases[0].parents[2]
         tree = image.Tree()
         for place in ("/manager", f"/operator/manager_{image.architecture()}"):
             tree.copy(server / "bin/cloudnative-pg", Path(place))
@@ -34,9 +34,9 @@ class CloudNativePg(Postgres):
             "imagePullPolicy: Always": "imagePullPolicy: Never",
             "limits:\n            cpu: 100m\n": "limits:\n",  # as in a cell, no server has a CPU limit
         }
-        manifests = releases[-1].read_text()
+        manifests = releases[0].read_text()
         for old, new in changes.items():
-            require(old in manifests, f"{releases[-1]} has no {old}")
+            require(old in manifests, f"{releases[0]} has no {old}")
             manifests = manifests.replace(old, new)
         self.cluster.isolate()  # it raises an error unless traffic to the outside is refused
         self.cluster.apply(manifests)

@@ -80,7 +80,7 @@ Result<TeamPlatform> BuiltInOperator::foresee() const {
 Result<kind::InstallPlan> BuiltInOperator::install_plan(const kind::ImageCatalogue& images,
                                                         const servers::Surroundings& surroundings) const {
   const auto catalogue = CHAMBER_TRY(servers::Catalogue::open());
-  const auto server = CHAMBER_TRY(servers::locate(catalogue, choice_.value, surroundings));
+  const auto server = CHAMBER_TRY(servers::locate(catalogue, stack_.server(choice_.value), surroundings));
   const std::string& image = images.servers.at(choice_.value).image;
   kind::InstallPlan plan;
   const auto add = [&](const std::string& about, std::vector<kubernetes::Manifest> manifests) {

@@ -87,6 +87,7 @@ TEST_F(BuiltInCloudNativePg, RunsOnKindWithItsSettings) {
   EXPECT_EQ(refusal(planned({"postgres.replication=asynchronous"})), "");
   EXPECT_EQ(refusal(planned({"pooler.pool_size=7"}, "failover/pooler-follows-failover")), "");
   EXPECT_EQ(refusal(planned({}, "failover/postgres-operator-down")), "");
+  EXPECT_EQ(refusal(planned({"versions=current"}, "failover/identity-survives-postgres-failover")), "");
   EXPECT_THAT(refusal(planned({}), kLocal), testing::HasSubstr("use --on kind"));
 }
 
