@@ -54,7 +54,10 @@ FAMILIES = {
 
 # These need releases that no package registry has. They have their own parts, which are not run without internet access.
 NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded", "defects/database-clock-set-back",
-                  "defects/openbao-standby-stale-after-snapshot")
+                  "defects/identity-removed-key-after-clock-step", "defects/identity-standby-clock-behind",
+                  "failover/logins-survive-postgres-failover", "rotation/identity-signing-key-rotated",
+                  "rotation/identity-database-password-rotated", "deployment/identity-setup-killed",
+                  "defects/openbao-standby-stale-after-snapshot", "defects/openbao-standby-misses-key-rotation")
 
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
 KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"

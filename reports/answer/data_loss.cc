@@ -8,8 +8,11 @@
 #include <utility>
 
 #include "chaos/fault.h"
+#include "fixtures/platform/component_file.h"
+#include "harness/base/log.h"
 #include "reports/answer/observations.h"
 #include "reports/format/figures.h"
+#include "reports/run/known_defects.h"
 #include "reports/run/log_line.h"
 #include "scenarios/words/words.h"
 
@@ -30,6 +33,7 @@ struct LossTriggers {
   bool crash = false;
   bool power_loss = false;
   bool failover = false;
+  std::vector<std::string> faults = {};  // their names
 };
 
 LossTriggers triggers_of(const Report& report, const Symptom& loss) {
@@ -45,6 +49,7 @@ LossTriggers triggers_of(const Report& report, const Symptom& loss) {
   for (const FaultSpan& fault : report.timeline.faults) {
     if (fault.end_s.value_or(from_s) < from_s || fault.start_s > until_s || !can_affect(fault.name, workload)) continue;
     const language::FaultEffects effects = effects_of(fault.name.substr(0, fault.name.find(' ')));
+    found.faults.push_back(fault.name);
     found.crash = found.crash || effects.ends_processes;
     found.power_loss = found.power_loss || effects.loses_unsynced_data;
   }
@@ -86,6 +91,34 @@ LossAdvice durability_advice(const PlanValues& plan, const LossTriggers& trigger
         "Set stack.postgres.failover_quorum to true and run again. Writes then stay down until enough standbys are "
         "back.",
         {"stack.postgres.failover_quorum=true"}};
+  }
+  return {};
+}
+
+// From the loss_causes.yaml of the workload's component.
+LossAdvice advice_of_component(const Report& report, const std::string& workload, const LossTriggers& triggers) {
+  struct Cause {
+    std::string server;
+    std::string fault;  // the start of its name
+    std::string cause;
+    std::string next;
+  };
+  const document::Shape<Cause> shape = document::Object<Cause>("a cause")
+                                           .required("server", &Cause::server, document::any_text(), "")
+                                           .required("fault", &Cause::fault, document::any_text(), "")
+                                           .required("cause", &Cause::cause, document::any_text(), "")
+                                           .required("next", &Cause::next, document::any_text(), "");
+  const auto* const spec = language::standard_vocabulary().workload(workload);
+  if (spec == nullptr) return {};
+  const auto causes = read_component_file(spec->component, "loss_causes.yaml", shape);
+  if (!causes) {
+    log::warn("the report cannot tell why {} lost data: {}", workload, causes.error().message());
+    return {};
+  }
+  for (const Cause& one : *causes) {
+    const auto is_meant = [&](const std::string& fault) { return fault.starts_with(one.fault); };
+    if (std::ranges::any_of(triggers.faults, is_meant) && !version_of_server(one.server, report.record.engines).empty())
+      return {one.cause, one.next};
   }
   return {};
 }
@@ -139,6 +172,8 @@ LossAdvice loss_advice(const Report& report, const Symptom& loss) {
     LossAdvice advice = durability_advice(report.plan, triggers);
     if (!advice.cause.empty() && can_affect(advice.overrides.front(), subject_of_check(*loss.check))) return advice;
   }
+  if (LossAdvice own = advice_of_component(report, subject_of_check(*loss.check), triggers); !own.cause.empty())
+    return own;
   if (triggers.power_loss) {
     return {"A write is acknowledged before it is synced to disk, and the power loss discarded it.",
             "Check the fsync settings, and anything that buffers writes."};

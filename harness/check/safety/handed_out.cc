@@ -69,6 +69,19 @@ class HandedOut {
     return use.outcome == Outcome::kFail && history_.name(use.error) == kConflict;
   }
 
+  // Whether a use may have replaced it before `at`, and no later one has shown that the client has the current one.
+  [[nodiscard]] bool is_in_doubt(const Item& item, Instant at) const {
+    if (!options_.use_replaces) return false;
+    std::optional<Instant> unknown_until;
+    Instant accepted_from = Instant::min();
+    for (const Operation* use : item.uses) {
+      if (use->outcome == Outcome::kUnknown && use->start < at)
+        unknown_until = std::max(unknown_until.value_or(use->end), use->end);
+      if (accepted(*use) && use->end < at) accepted_from = std::max(accepted_from, use->start);
+    }
+    return unknown_until && *unknown_until > accepted_from;
+  }
+
   void judge_item(std::int64_t number, const Item& item) {
     ++issued_;
     const bool revoked = item.revoked != kNever;
@@ -84,8 +97,8 @@ class HandedOut {
       const bool settled = !revoked || refused(*use) || after_bound;
       answered = answered || (use->final && use->function == Function::kUse && settled);
       const bool must_live = use->start >= item.issue->end && use->end < item.revoking;
-      alive = alive || must_live;
-      if (must_live && refused(*use) && !std::exchange(dead, true)) {
+      alive = alive || (must_live && (accepted(*use) || !is_in_doubt(item, use->end)));
+      if (must_live && refused(*use) && !is_in_doubt(item, use->end) && !std::exchange(dead, true)) {
         add_violation(result_, ViolationClass::kWrongData, history_, {{"refused: ", use}, {"issued: ", item.issue}});
         evidence(dead_, fmt::format("{} {} was never revoked and is refused: issued by {}; refused by {}",
                                     options_.what, number, history_.describe(*item.issue), history_.describe(*use)));
@@ -95,6 +108,7 @@ class HandedOut {
       }
     }
     alive_ += alive ? 1 : 0;
+    in_doubt_ += is_in_doubt(item, kNever) ? 1 : 0;
     // Between the two an attempt to revoke whose outcome is not known: either answer is right.
     if (!answered && (revoked || item.revoking == kNever) && !dead) unanswered_.push_back(number);
     if (late != nullptr) judge_late(number, item, *late);
@@ -124,6 +138,8 @@ class HandedOut {
         "{} {}s issued, {} used before their revocation, {} revoked, {} answers: {} refused that were never revoked, "
         "{} accepted more than {} after their revocation",
         issued_, options_.what, alive_, revoked_, result_.operations, dead_, undead_, human(options_.bound));
+    if (in_doubt_ > 0)
+      result_.summary += fmt::format("; {} may be refused after a refresh with an unknown outcome", in_doubt_);
     if (revoked_ > 0) {
       result_.budget = Budget{fmt::format("accepted after its revocation, {}", options_.workload),
                               seconds(options_.bound),
@@ -158,6 +174,7 @@ class HandedOut {
   std::uint64_t issued_ = 0;
   std::uint64_t alive_ = 0;
   std::uint64_t revoked_ = 0;
+  std::uint64_t in_doubt_ = 0;
   std::uint64_t dead_ = 0;
   std::uint64_t undead_ = 0;
   Duration longest_{};

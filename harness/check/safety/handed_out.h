@@ -26,6 +26,8 @@ struct HandedOutOptions {
   Duration bound{};  // how long after its revocation one may still be taken
   std::string source = "scenario";
   std::optional<Duration> grace_after_faults = {};  // `bound` is suspended during each fault, and this long after it
+  // As with a refresh token. After a use with an unknown outcome, a refusal is right until a use is accepted.
+  bool use_replaces = false;
 };
 
 // Inconclusive when nothing was handed out or revoked, nothing was tried, no more than half of what was handed out was

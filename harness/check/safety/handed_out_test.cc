@@ -39,6 +39,21 @@ class HandedOutTest : public testing::Test {
   HistoryBuilder builder_;
 };
 
+TEST_F(HandedOutTest, AnUnansweredRefreshExcusesRefusalsUntilTheNextRefresh) {
+  HandedOutOptions refreshed = kHandedOut;
+  refreshed.use_replaces = true;
+  use(1, 20, true);
+  add(Function::kUse, 1, 30, 40, Outcome::kUnknown);
+  use(1, 50, false, true);
+  EXPECT_EQ(judge().judgement, Judgement::kFail);
+  EXPECT_NE(check_handed_out(builder_.history(), refreshed).judgement, Judgement::kFail);
+  add(Function::kIssue, 2, 0, 10);
+  add(Function::kUse, 2, 30, 40, Outcome::kUnknown);
+  use(2, 50, true);
+  use(2, 60, false);
+  EXPECT_EQ(check_handed_out(builder_.history(), refreshed).judgement, Judgement::kFail);
+}
+
 TEST_F(HandedOutTest, PassesWhatLivesUntilItIsRevoked) {
   use(1, 20, true);
   add(Function::kRevoke, 1, 30, 40);
