@@ -35,7 +35,7 @@ class Language:
         stack = next(form for form in schema["properties"]["stack"]["anyOf"] if form.get("type") == "object")["properties"]
         self.components = {
             name: next(form for form in entry["anyOf"] if form.get("type") == "object")
-            for name, entry in stack.items() if name not in ("profile", "kubernetes")}
+            for name, entry in stack.items() if name not in ("profile", "versions", "kubernetes")}
 
     def entries(self, key: str, named_by: str) -> dict[str, Schema]:
         return {entry["properties"][named_by]["const"]: entry for entry in self.schema["properties"][key]["items"]["oneOf"]}
@@ -129,7 +129,13 @@ def named(head: str, choices: list[Schema]) -> str:
     of: dict[str, list[str]] = {}
     for choice in choices:
         of.setdefault(choice["description"], []).append(f"`{choice['const']}`")
-    return table([head, "Meaning"], ([", ".join(names), text] for text, names in of.items()))
+    return table([head, "Meaning"], ([shortened(names), text] for text, names in of.items()))
+
+
+def shortened(names: list[str]) -> str:
+    """A target that every component has is written once."""
+    ends = {name.partition(".")[2] for name in names}
+    return f"`COMPONENT.{ends.pop()}" if ends in ({"one`"}, {"all`"}) and len(names) > 1 else ", ".join(names)
 
 
 def tables(schema: Schema) -> dict[str, str]:

@@ -33,6 +33,8 @@ Shape<Environments> environments_shape() {
           .required("about", &Environment::about, document::text(), "A description.")
           .optional("profile", &Environment::profile, profile,
                     "The number of nodes of each component; default: as in the scenario.")
+          .optional("versions", &Environment::versions, language::versions_shape(),
+                    "The versions of the servers that name none; default: as in the scenario.")
           .optional("settings", &Environment::settings, settings_shape(),
                     "Settings of components, as in a scenario's stack.");
   const Shape<Components> components = document::choice<Components>(

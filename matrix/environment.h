@@ -30,6 +30,7 @@ struct Environment {
   std::optional<Located<std::string>> profile;  // "minimal" or "production": how many nodes each component has; none:
                                                 // what the scenario says
   Settings settings;
+  std::optional<Located<std::string>> versions = {};  // as in a stack
 };
 
 enum class Components {

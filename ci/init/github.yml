@@ -182,7 +182,7 @@ jobs:
       - *servers-cache
       - *servers
       - id: chaos
-        run: chamber chaos --for "$CHAOS_FOR" --out results/chaos
+        run: chamber chaos --for "$CHAOS_FOR" --set stack.versions=current --out results/chaos
       - if: always()
         run: cat results/chaos/summary.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()

@@ -5,4 +5,5 @@ include:
   - remote: https://raw.githubusercontent.com/OWNER/chamber/v0.7.0/ci/workflows/gitlab.yml
     inputs:
       image: registry.example/chamber:0.7.0   # of ci/Containerfile
+      chaos_versions: current
       tags: [privileged]                      # runners whose containers may make namespaces and start Docker

@@ -17,6 +17,10 @@ spec:
     chaos_for:
       description: The duration of the scheduled chaos run.
       default: 1h
+    chaos_versions:
+      description: The versions of the servers in that run.
+      options: [pinned, current]
+      default: pinned
     chaos_timeout:
       description: The limit of that job, at least an hour more than chaos_for. GitLab's hosted runners allow three hours.
       default: 3h
@@ -102,10 +106,11 @@ chamber-chaos:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       variables:
         CHAOS_FOR: $[[ inputs.chaos_for ]]
+        CHAOS_VERSIONS: $[[ inputs.chaos_versions ]]
   cache: *servers
   script:
     - chamber servers get
-    - chamber chaos --for "$CHAOS_FOR" --out results/chaos
+    - chamber chaos --for "$CHAOS_FOR" --set "stack.versions=${CHAOS_VERSIONS:-pinned}" --out results/chaos
   artifacts:
     when: always
     paths: [results]

@@ -351,6 +351,7 @@ void add_commands(CLI::App& app, Arguments& a) {
   get->add_option("name", a.servers_get.names, "The servers (default: all missing ones)")->type_name("SERVER");
   get->add_option("--for", a.servers_get.matrix, "Also the optional servers and the versions that this matrix needs")
       ->type_name("MATRIX");
+  get->add_flag("--quick", a.servers_get.quick, "Take an older packaged build where the pinned one must be compiled");
   get->add_flag("--dry-run", a.servers_get.dry_run, "Only print the names of the servers");
   CLI::App* const list =
       app.add_subcommand("list", "List the scenarios, or the workloads, faults and checks that they can use");

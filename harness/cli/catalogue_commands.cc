@@ -132,11 +132,11 @@ class ObtainProgress {
 
 // Whoever names a server means that one: nothing takes its place.
 Result<servers::Obtained> get_server(const servers::Catalogue& catalogue, const std::string& name, bool named,
-                                     const CommonOptions& options) {
-  servers::ObtainOptions obtaining;
+                                     const ServersGetOptions& options) {
+  servers::ObtainOptions obtaining{.quick = options.quick};
   ObtainProgress progress;
   obtaining.on_progress = [&](const servers::Progress& step) { progress(step); };
-  const servers::Surroundings surroundings = surroundings_of(options);
+  const servers::Surroundings surroundings = surroundings_of(options.common);
   if (!named) return servers::obtain_or_stand_in(catalogue, name, surroundings, obtaining).context(name);
   auto server = servers::obtain(catalogue, name, surroundings, obtaining).context(name);
   if (server) return servers::Obtained{*std::move(server)};
@@ -146,55 +146,89 @@ Result<servers::Obtained> get_server(const servers::Catalogue& catalogue, const 
               stand_in);
 }
 
+enum class Want : std::uint8_t {
+  kIfPossible,
+  kOrStandIn,
+  kItself,
+};
+
 struct WantedServer {
   std::string name;
-  bool named;  // no stand-in may take its place
+  Want want;
 };
 
 Result<std::vector<WantedServer>> wanted_servers(const servers::Catalogue& catalogue,
                                                  const ServersGetOptions& options) {
   std::vector<WantedServer> wanted;
-  const auto add = [&](const std::string& name, bool named) {
+  const auto add = [&](const std::string& name, Want want) {
     const auto same = std::ranges::find(wanted, name, &WantedServer::name);
     if (same == wanted.end()) {
-      wanted.push_back({name, named});
+      wanted.push_back({name, want});
     } else {
-      same->named = same->named || named;
+      same->want = std::max(same->want, want);
     }
   };
-  for (const std::string& name : options.names) add(name, true);
+  for (const std::string& name : options.names) add(name, Want::kItself);
   if (!options.names.empty() && options.matrix.empty()) return wanted;
   for (const servers::Entry& entry : catalogue.entries) {
-    if (!entry.on_request) add(entry.name, false);
+    if (!entry.on_request) add(entry.name, Want::kOrStandIn);
   }
-  if (options.matrix.empty()) return wanted;
-  for (const std::string& name : CHAMBER_TRY(extra_servers_of_matrix(options.matrix))) add(name, true);
+  if (options.matrix.empty()) {
+    for (const std::string& name : servers::current_servers(catalogue, surroundings_of(options.common)))
+      add(name, Want::kIfPossible);
+    return wanted;
+  }
+  for (const std::string& name : CHAMBER_TRY(extra_servers_of_matrix(options.matrix, options.common)))
+    add(name, Want::kItself);
   return wanted;
+}
+
+// Returns the exit code.
+Result<int> get_and_print(const servers::Catalogue& catalogue, const WantedServer& wanted,
+                          const ServersGetOptions& options) {
+  if (options.dry_run) {
+    std::puts(wanted.name.c_str());
+    return 0;
+  }
+  auto outcome = get_server(catalogue, wanted.name, wanted.want != Want::kOrStandIn, options);
+  if (!outcome && outcome.error().kind() == ErrorKind::kUnavailable) {
+    if (wanted.want != Want::kIfPossible) return report_error(outcome.error());
+    fmt::print(stderr, "warning: stacks with `versions: current` cannot run: {}\n", outcome.error().message());
+    return 0;
+  }
+  const auto got = CHAMBER_TRY(std::move(outcome));
+  const servers::Server& server = got.server;
+  fmt::print("{:18} {:14} {}\n", server.name, server.version, server.source);
+  const servers::Entry entry = CHAMBER_TRY(catalogue.find(got.instead_of.empty() ? wanted.name : server.name));
+  if (options.quick && !server.folder.empty() && !entry.instead_of_compiling.ways.empty() &&
+      entry.pins_newer_than(server.version)) {
+    fmt::print("{:18} {:14} a packaged build, to save compiling {}; `chamber servers get {}` gets that\n", "", "",
+               entry.pinned, entry.name);
+  }
+  if (!got.instead_of.empty())
+    fmt::print("{:18} {:14} stands in for {}, which could not be had: {}\n", "", "", got.instead_of, got.why);
+  return 0;
 }
 
 Result<int> get_servers(const ServersGetOptions& options) {
   const auto catalogue = CHAMBER_TRY(server_catalogue());
-  const std::vector<WantedServer> all = CHAMBER_TRY(wanted_servers(catalogue, options));
-  for (const WantedServer& wanted : all) CHAMBER_TRY(catalogue.find(wanted.name));
+  std::vector<WantedServer> done;
   int code = 0;
-  for (const WantedServer& wanted : all) {
-    if (options.dry_run) {
-      std::puts(wanted.name.c_str());
-      continue;
+  const auto real_servers = [&] {
+    return std::ranges::count_if(catalogue.entries, [&](const servers::Entry& entry) {
+      return !entry.stand_in.empty() && servers::locate(catalogue, entry.name, surroundings_of(options.common)).ok();
+    });
+  };
+  // A matrix has more cases once the real ZITADEL is here, and they may need more servers.
+  for (std::ptrdiff_t before = -1; before != real_servers();) {
+    before = real_servers();
+    const std::vector<WantedServer> all = CHAMBER_TRY(wanted_servers(catalogue, options));
+    for (const WantedServer& wanted : all) CHAMBER_TRY(catalogue.find(wanted.name));
+    for (const WantedServer& wanted : all) {
+      if (std::ranges::count(done, wanted.name, &WantedServer::name) > 0) continue;
+      code = std::max(code, CHAMBER_TRY(get_and_print(catalogue, wanted, options)));
+      done.push_back(wanted);
     }
-    auto outcome = get_server(catalogue, wanted.name, wanted.named, options.common);
-    if (!outcome && outcome.error().kind() == ErrorKind::kUnavailable) {
-      code = report_error(outcome.error());
-      continue;
-    }
-    const auto got = CHAMBER_TRY(std::move(outcome));
-    const servers::Server& server = got.server;
-    std::fputs(fmt::format("{:18} {:14} {}\n", server.name, server.version, server.source).c_str(), stdout);
-    if (got.instead_of.empty()) continue;
-    std::fputs(
-        fmt::format("{:18} {:14} stands in for {}, which could not be had: {}\n", "", "", got.instead_of, got.why)
-            .c_str(),
-        stdout);
   }
   return code;
 }

@@ -102,6 +102,7 @@ struct ServersGetOptions {
   std::vector<std::string> names = {};  // empty: all that are not `on_request`
   std::string matrix = {};              // also what the cases of this matrix need
   bool dry_run = false;                 // only print the names
+  bool quick = false;                   // see servers::ObtainOptions
 };
 int servers_get_command(const ServersGetOptions& options);
 

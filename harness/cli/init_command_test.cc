@@ -102,7 +102,9 @@ TEST_F(Repository, GetsTheServersThatAMatrixNeeds) {
     EXPECT_EQ(listed.code, 0) << listed.err;
     return listed.out;
   };
-  const std::string usual = run([] { return servers_get_command({.dry_run = true}); }).out;
+  std::string usual = run([] { return servers_get_command({.dry_run = true}); }).out;
+  EXPECT_THAT(usual, HasSubstr("patroni@4."));
+  usual.erase(usual.rfind('\n', usual.find('@')) + 1);  // the current versions, which these matrices do not use
   EXPECT_THAT(usual, HasSubstr("vault\n"));
   EXPECT_EQ(servers_for("failover/vault-leader-killed"), usual);
   EXPECT_EQ(servers_for("observability/*"), usual + "alertmanager\nblackbox-exporter\nmailpit\nprometheus\n");
@@ -147,7 +149,7 @@ TEST_F(Repository, RunsTheFullStackAndWhatNeedsKubernetesOnKind) {
   ASSERT_EQ(init().code, 0);
   write(".chamber/scenarios/ours/evicted.yaml", "about: Ours.\nextends: failover/pod-evicted\n");
   for (const char* const name : {"evicted", "node-drained", "drift-healed", "secret-arrives-after-outage"}) {
-    expected.push_back(std::string("production.minimal.kind.complete.") + name);
+    expected.push_back(std::string("production-current.minimal.kind.complete.") + name);
   }
   EXPECT_THAT(on_kind("nightly"), testing::IsSupersetOf(expected));
   EXPECT_THAT(on_kind("release"), testing::IsSupersetOf(expected));

@@ -28,6 +28,7 @@
 #include "harness/session/run_artifacts.h"
 #include "harness/session/target.h"
 #include "harness/session/wire_format.h"
+#include "reports/evidence/changed_defaults.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
@@ -149,6 +150,8 @@ Result<PlanRunEnd> conclude_run(const PlanRun& run, const fs::path& folder, cons
                                 Progress& progress) {
   Report report = CHAMBER_TRY(load_report(folder));
   report.record.platform = run.platform;
+  std::ranges::move(changed_defaults_of_operator(report.record, report.plan),
+                    std::back_inserter(report.record.changed_defaults));
   report.record.cleanup = RunRecord::Cleanup{cleaned.ok(), {}};
   if (!cleaned) report.record.cleanup->left.push_back(cleaned.error().message());
   CHAMBER_CHECK(write_whole(folder / kRunFile, to_json(report.record).dump(2)));

@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <nlohmann/json.hpp>
+#include <utility>
 #include <vector>
 
 namespace chamber {
@@ -144,6 +145,7 @@ void Progress::task(const nlohmann::json& event) {
   if (!name.starts_with("gate: ")) phases_.insert(phase);
   if (state == "started") {
     running_[name] = now();
+    if (phase == "cluster" && !cluster_began_) cluster_began_ = now();
   } else if (state == "again") {
     detail(fmt::format("retry    {}: {}", name, event.value("text", "")));
   } else {
@@ -169,8 +171,11 @@ void Progress::brought_up(const nlohmann::json& bring_up) {
     if (!task.at("critical").get<bool>() || took < 0.01) continue;
     path += fmt::format("{}{} {:.2f}s", path.empty() ? "" : " → ", task.at("name").get<std::string>(), took);
   }
-  line(
-      fmt::format("up in {:.2f}s{}", bring_up.at("total_s").get<double>(), verbose_ ? "; critical path: " + path : ""));
+  const double servers_s = bring_up.at("total_s").get<double>();
+  std::string took = fmt::format("{:.2f}s", servers_s);
+  if (const std::optional<Instant> began = std::exchange(cluster_began_, std::nullopt))
+    took = fmt::format("{:.2f}s with the cluster, {} of that for the built-in servers", seconds(now() - *began), took);
+  line(fmt::format("up in {}{}", took, verbose_ ? "; critical path: " + path : ""));
 }
 
 }  // namespace chamber

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -45,6 +46,7 @@ class Progress {
   std::map<std::string, Instant> running_;
   std::set<std::string> phases_;  // in which a task ran; a small stack has nothing to do in some
   int done_ = 0;
+  std::optional<Instant> cluster_began_;
   std::string block_;     // of the load, as it is to be shown
   int shown_ = 0;         // lines of the live part that stand on the terminal
   double plain_after_s_;  // of the load: when its next plain line is due

@@ -80,6 +80,7 @@ Result<StackSetup> Fitter::setup(const std::string& environment, const std::stri
   const Configuration& upper = sources_.environments.configurations.at(configuration);
   StackSetup made;
   if (lower.profile) made.profile = **lower.profile;
+  if (lower.versions) made.versions = **lower.versions;
   made.components = *upper.components;
   made.layers.push_back(CHAMBER_TRY(read_layer("the environment " + environment, lower.settings, stack_shape_)));
   made.layers.push_back(CHAMBER_TRY(read_layer("the configuration " + configuration, upper.settings, stack_shape_)));
@@ -133,6 +134,10 @@ Result<Fitted> Fitter::with_overrides(StackOverrides overrides, const std::strin
     fitted.misfit = without_place(plan.error().message());
     return fitted;
   }
+  fitted.has_current_versions = std::ranges::any_of(language::settings_of(*plan), [](const language::Setting& one) {
+    return language::is_current_version(one.source);
+  });
+  const std::string without_server = sources_.why_no_real_server ? sources_.why_no_real_server(*plan) : "";
   if (const auto stack = language::cell_stack(*plan); !stack) {
     fitted.cannot = without_place(stack.error().message());
   } else {
@@ -141,6 +146,7 @@ Result<Fitted> Fitter::with_overrides(StackOverrides overrides, const std::strin
   }
   for (const SubstrateLimits& substrate : substrates()) {
     std::string why = language::why_not_on(substrate, *plan, sources_.vocabulary);
+    if (why.empty() && !names_platform(substrate.name)) why = without_server;
     if (!why.empty()) fitted.not_on[substrate.name] = std::move(why);
   }
   if (std::string why = language::why_not_on(*find_substrate(kAnyPlatformFile), *plan, sources_.vocabulary);

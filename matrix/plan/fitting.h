@@ -26,7 +26,8 @@ struct Fitted {
   double bring_up_s = 0;  // the part of it until the stack is ready
   double load_s = 0;      // and that under load
   double limit_s = 0;
-  double cycle_s = 0;         // over which repeats shift its faults
+  double cycle_s = 0;  // over which repeats shift its faults
+  bool has_current_versions = false;
   bool has_operator = false;  // its times are stretched when the cell is up, as for a platform file
 
   // Empty when the substrate or platform file can run it.

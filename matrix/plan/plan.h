@@ -1,5 +1,6 @@
 // A matrix with everything decided: its cases, what they cover, and what is left out and why. A plan is the same on
-// every machine that has the same files, so that shards can be run apart; it can be saved, printed and loaded again.
+// every machine that has the same files and that has or lacks the real ZITADEL, so that shards can be run apart; it can
+// be saved, printed and loaded again.
 #pragma once
 
 #include <cstdint>
@@ -89,6 +90,8 @@ struct PlanSources {
   const language::Vocabulary& vocabulary;
   // Why the platform of that file cannot run a scenario; empty when it can. Needed for `fit_platform`.
   std::function<Result<std::string>(const std::string& file, const language::Plan&)> why_not_on_platform = {};
+  // Not empty if the scenario is left out because it accepts no stand-in for a server that this machine lacks.
+  std::function<std::string(const language::Plan&)> why_no_real_server = {};
 };
 
 // kInput with the position of each mistake: a value that there is not, a pattern that nothing fits.

@@ -80,7 +80,7 @@ class MatrixPlan : public testing::Test {
     EXPECT_TRUE(catalogue.ok());
     const auto read = read_matrix(matrix, "m.yaml");
     if (!read) return tl::unexpected(read.error());
-    return make_plan(*read, {*environments, *catalogue, vocabulary, why_not_on_platform_});
+    return make_plan(*read, {*environments, *catalogue, vocabulary, why_not_on_platform_, why_no_real_server_});
   }
   Plan good(const std::string& matrix) {
     auto made = plan(matrix);
@@ -95,6 +95,7 @@ class MatrixPlan : public testing::Test {
 
   std::filesystem::path folder_;
   decltype(PlanSources::why_not_on_platform) why_not_on_platform_;
+  decltype(PlanSources::why_no_real_server) why_no_real_server_;
 };
 
 std::vector<std::string> ids(const Plan& plan) {
@@ -424,6 +425,19 @@ TEST_F(MatrixPlan, ExcludesWhatAPlatformCannotRunOnlyWhenAsked) {
   EXPECT_EQ(made.cases.size(), 4U);
   EXPECT_THAT(ids(made), Contains("as-written.minimal.p-yaml.complete.vault-killed"));
   EXPECT_THAT(because(made), HasSubstr("2 × not on p.yaml: it has no PostgreSQL"));
+}
+
+TEST_F(MatrixPlan, APatternLeavesOutWhatNeedsAMissingServerButANameDoesNot) {
+  why_no_real_server_ = [](const language::Plan& scenario) {
+    return std::string(scenario.stack.nodes("postgres") > 0 ? "it is missing" : "");
+  };
+  const Plan made = good(std::string(kHead) + kOnPlatform);
+  EXPECT_EQ(made.cases.size(), 4U) << "a platform brings its own servers";
+  EXPECT_THAT(because(made), HasSubstr("2 × not on kind: it is missing"));
+  const Plan named =
+      good(std::string(kHead) + "axes: {environment: [as-written], scenario: [failover/postgres-killed]}\n");
+  ASSERT_EQ(named.cases.size(), 1U);
+  EXPECT_THAT(named.cases[0].cannot.value_or(""), HasSubstr("it is missing"));
 }
 
 TEST_F(MatrixPlan, APlatformThatCannotBeReadIsAnErrorAndNoExclusion) {

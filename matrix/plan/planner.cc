@@ -378,8 +378,9 @@ class Planner {
       test.arguments.insert(test.arguments.end(), {"--until", value});
       test.estimate.seconds = fitted.bring_up_s;
     }
-    if (name.starts_with(kVersionAxis) && value != kPinned) {
+    if (name.starts_with(kVersionAxis) && (value != kPinned || fitted.has_current_versions)) {
       const auto [component, key] = versioned_by(name.substr(kVersionAxis.size()));
+      if (component != kClusterKey && !fitted.components.contains(component)) return;
       if (const auto nodes = fitted.overrides.unnamed.find(component); nodes != fitted.overrides.unnamed.end()) {
         test.arguments.insert(test.arguments.end(),
                               {"--set", fmt::format("stack.{}.nodes={}", component, nodes->second)});

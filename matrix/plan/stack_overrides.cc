@@ -50,6 +50,10 @@ class StackMerger {
   StackMerger(const StackEntry& written, const StackSetup& setup, const language::Vocabulary& vocabulary)
       : written_(written), setup_(setup), vocabulary_(vocabulary), stack_(written) {
     apply_profile();
+    if (setup_.versions) {
+      stack_.versions = {*setup_.versions, {}};
+      result_.arguments.push_back("stack.versions=" + *setup_.versions);
+    }
     // A setting can add, remove or resize a dependency, so the stack is resolved again after each change.
     document::Mistakes reported_later;
     language::ResolvedStack resolved = resolve_stack(stack_, vocabulary_, reported_later);
@@ -234,8 +238,10 @@ Result<Layer> read_layer(std::string name, const Settings& settings, const docum
   document::Mistakes mistakes;
   document::Node stack = settings;
   for (const document::Entry& component : settings.entries) {
-    if (component.key == "profile")
-      mistakes.add(component.key_source, "write `profile` beside an environment's `settings`, not in them");
+    if (component.key == "profile" || component.key == "versions") {
+      mistakes.add(component.key_source,
+                   fmt::format("write `{}` beside an environment's `settings`, not in them", component.key));
+    }
     // Text means here what it means after `--set`, so "false" is a flag. Released files rely on that.
     for (const document::Entry& setting : component.value.entries) {
       if (!setting.value.quoted) continue;
@@ -254,7 +260,7 @@ Result<Layer> read_layer(std::string name, const Settings& settings, const docum
 Result<void> check_component_rules(const StackSetup& setup, const language::Vocabulary& vocabulary) {
   if (check_without_scenario(setup, vocabulary)) return {};
   for (const Layer& layer : setup.layers) {
-    const StackSetup alone{setup.profile, setup.components, {layer}};
+    const StackSetup alone{setup.profile, setup.components, {layer}, setup.versions};
     CHAMBER_CHECK(check_without_scenario(alone, vocabulary));
   }
   return {};

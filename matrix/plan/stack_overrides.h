@@ -30,6 +30,7 @@ struct StackSetup {
   std::optional<std::string> profile;
   Components components = Components::kNamed;
   std::vector<Layer> layers;  // a later one takes precedence
+  std::optional<std::string> versions = {};
 };
 
 // kInput when a layer breaks a component's rule without any scenario, and the other layer does not repair that.

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <sstream>
 
@@ -45,11 +46,13 @@ std::string configuration_words(const NodeSpec& node) {
 
 std::string configured_value(const NodeSpec& node, const UpstreamDefault& known) {
   if (!known.fixed.empty()) return known.fixed;
-  std::istringstream words(configuration_words(node));
-  for (std::string word; words >> word;) {
-    if (word == known.setting && words >> word) return word;
-  }
-  return known.upstream;
+  const auto words_in = [](const std::string& text) {
+    std::istringstream stream(text);
+    return std::vector<std::string>(std::istream_iterator<std::string>(stream), {});
+  };
+  const std::vector<std::string> words = words_in(configuration_words(node));
+  const auto value = std::ranges::search(words, words_in(known.setting)).end();
+  return value == words.end() ? known.upstream : *value;
 }
 
 }  // namespace
@@ -70,6 +73,22 @@ std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<Nod
         changed.push_back({known.server, known.setting, value, known.upstream, known.affects});
     }
   }
+  return changed;
+}
+
+std::vector<RunRecord::ChangedDefault> changed_defaults_of_operator(const RunRecord& record, const PlanValues& plan) {
+  if (!record.platform || record.platform->file != "the built-in cloudnative-pg") return {};
+  std::vector<RunRecord::ChangedDefault> changed;
+  if (plan.at("stack.postgres.parameters").find("max_connections") == std::string::npos)
+    changed.push_back({"PostgreSQL", "max_connections", "800", "100", "refused logins after an outage"});
+  const std::string replication = plan.at("stack.postgres.replication");
+  if (replication != "asynchronous" && plan.at("stack.postgres.nodes") != "1") {
+    changed.push_back({"CloudNativePG", "postgresql.synchronous",
+                       replication == "strict" ? "1 standby, required" : "1 standby, preferred", "not set",
+                       "data loss in a failover"});
+  }
+  if (plan.at("stack.postgres.failover_quorum") == "true")
+    changed.push_back({"CloudNativePG", "failoverQuorum", "true", "false", "data loss while a standby is unreachable"});
   return changed;
 }
 

@@ -4,11 +4,16 @@
 #include <vector>
 
 #include "harness/cell/node.h"
+#include "reports/run/plan_values.h"
 #include "reports/run/run_record.h"
 
 namespace chamber {
 
 // The values are read from the configuration that the nodes were given. User-deployed nodes are left out.
 [[nodiscard]] std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<NodeSpec>& nodes);
+
+// Those of the built-in CloudNativePG, whose pods have no files of chamber's. Empty for any other run.
+[[nodiscard]] std::vector<RunRecord::ChangedDefault> changed_defaults_of_operator(const RunRecord& record,
+                                                                                  const PlanValues& plan);
 
 }  // namespace chamber

@@ -57,8 +57,9 @@ TEST(ChangedDefaults, ComeFromTheConfigurationThatTheServersGet) {
   report.record.changed_defaults = changed_defaults_of(nodes);
   std::vector<std::string> listed;
   for (const auto& one : report.record.changed_defaults) listed.push_back(one.setting + "=" + one.value);
-  EXPECT_THAT(listed, testing::IsSupersetOf({"ttl=21", "SCRAM iterations=1", "slowstart=3s", "downinter=300ms",
-                                             "client_connection_check_interval=1s"}));
+  EXPECT_THAT(listed,
+              testing::IsSupersetOf({"ttl=21", "SCRAM iterations=1", "slowstart=3s", "downinter=300ms",
+                                     "client_connection_check_interval=1s", "retries=2", "timeout check=1000ms"}));
   EXPECT_THAT(listed, testing::Each(testing::Not(testing::AnyOf("loop_wait=10", "fsync=on"))));
   EXPECT_THAT(render_html(report), testing::HasSubstr("<code>ttl</code></th><td>21</td><td>30</td>"));
   for (NodeSpec& node : nodes) node.found.emplace();

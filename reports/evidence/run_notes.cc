@@ -1,9 +1,12 @@
 #include "reports/evidence/run_notes.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cstring>
 
 #include "fixtures/platform/component_file.h"
+#include "fixtures/servers/catalogue.h"
 #include "harness/base/log.h"
 #include "reports/run/known_defects.h"
 
@@ -33,9 +36,28 @@ std::vector<std::string> old_version_notes(const std::vector<RunRecord::Engine>&
   return notes;
 }
 
+void add_end_of_life_notes(const std::vector<RunRecord::Engine>& engines, const std::string& today, Notes which,
+                           std::vector<std::string>& notes) {
+  static const Result<servers::Catalogue> kCatalogue = servers::Catalogue::open();
+  if (!kCatalogue) return log::warn("the report cannot tell which servers are old: {}", kCatalogue.error().message());
+  std::vector<std::string> ended;
+  std::vector<std::string> newer;
+  for (const servers::Entry& entry : kCatalogue->entries) {
+    const std::string ran = version_of_server(entry.name, engines);
+    const std::string last = entry.ended_before(ran, today);
+    const bool has_newer = servers::Version::parse(ran) < servers::Version::parse(entry.current);
+    if (last.empty() || (which == Notes::kActionable && !has_newer)) continue;
+    ended.push_back(fmt::format("{} {} ({})", entry.name, ran, last));
+    if (has_newer) newer.push_back(fmt::format("{} {}", entry.name, entry.current));
+  }
+  if (ended.empty()) return;
+  notes.push_back(fmt::format("Past upstream's end of life: {}.", fmt::join(ended, ", ")));
+  if (!newer.empty()) notes.back() += fmt::format(" `versions: current` selects {}.", fmt::join(newer, " and "));
+}
+
 }  // namespace
 
-std::vector<std::string> run_notes(const Report& report) {
+std::vector<std::string> run_notes(const Report& report, Notes which) {
   std::vector<RunRecord::Engine> built_in = report.record.engines;
   // Beside a team's servers, only those that chamber configured have changed defaults.
   std::erase_if(built_in, [&](const RunRecord::Engine& engine) {
@@ -44,6 +66,7 @@ std::vector<std::string> run_notes(const Report& report) {
            });
   });
   std::vector<std::string> notes = old_version_notes(built_in);
+  add_end_of_life_notes(built_in, report.record.started, which, notes);
   if (!report.plan.stretch_note.empty()) notes.push_back(report.plan.stretch_note);
   if (std::string scaled = scaled_limits_sentence(report); !scaled.empty()) notes.push_back(std::move(scaled));
   return notes;

@@ -1,6 +1,7 @@
 // What a reader must know to compare a run's times with those of another system: stretched times and old servers.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -8,8 +9,12 @@
 
 namespace chamber {
 
-// Whole sentences, for every format of a report. A component lists its old versions in old_versions.yaml.
-[[nodiscard]] std::vector<std::string> run_notes(const Report& report);
+// kActionable leaves out the end of life of a server that chamber has no newer version of.
+enum class Notes : std::uint8_t { kAll, kActionable };
+
+// Whole sentences, for every format of a report. A component lists its old versions in old_versions.yaml, and the
+// catalogue of servers has their end of life.
+[[nodiscard]] std::vector<std::string> run_notes(const Report& report, Notes which = Notes::kAll);
 
 // Names the limits that grew with the servers' timeouts. Empty if none did. It is also one of run_notes().
 [[nodiscard]] std::string scaled_limits_sentence(const Report& report);

@@ -25,6 +25,21 @@ TEST(RunNotes, AreInEveryFormat) {
   }
 }
 
+TEST(RunNotes, NameTheServersWhoseEndOfLifeWasBeforeTheRun) {
+  Report report;
+  report.record.engines = {{"vault", "vault", "1.21.4", "PATH", {}},
+                           {"objectstore", "minio", "RELEASE.2025-09-07T16-13-09Z", "PATH", {}}};
+  report.record.started = "2026-02-13T23:00:00Z";
+  EXPECT_THAT(run_notes(report), testing::IsEmpty());
+  report.record.started = "2026-04-14T00:00:00Z";
+  EXPECT_THAT(run_notes(report), testing::ElementsAre(testing::AllOf(testing::HasSubstr("vault 1.21.4 (2026-04-13)"),
+                                                                     testing::HasSubstr("minio RELEASE"),
+                                                                     testing::HasSubstr("selects vault 2."))));
+  report.record.engines.erase(report.record.engines.begin());
+  EXPECT_THAT(run_notes(report), testing::SizeIs(1));
+  EXPECT_THAT(run_notes(report, Notes::kActionable), testing::IsEmpty());
+}
+
 TEST(RunNotes, SayNothingOfACurrentPatroniOrOfATeamsOwn) {
   EXPECT_THAT(run_notes(report_with_patroni("4.1.6")), testing::IsEmpty());
   Report report = report_with_patroni("3.1.2");

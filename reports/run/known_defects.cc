@@ -24,21 +24,6 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
   return parts;
 }
 
-// An engine may consist of several servers: "postgresql+patroni" has the version "15.20 + 3.1.2". The last engine
-// counts, because a server that only supports another of its kind is created before it.
-std::string version_of_server(const std::string& server, const std::vector<RunRecord::Engine>& engines) {
-  std::string version;
-  for (const RunRecord::Engine& engine : engines) {
-    const std::string name = engine.engine.substr(0, engine.engine.find(" (broken: "));
-    const std::vector<std::string> names = split_at(name, "+");
-    const std::vector<std::string> versions = split_at(engine.version, " + ");
-    for (std::size_t i = 0; i < std::min(names.size(), versions.size()); ++i) {
-      if (names[i] == server) version = versions[i];
-    }
-  }
-  return version;
-}
-
 bool is_its_failed_check(const KnownDefect& defect, const CheckResult& result) {
   return result.judgement == Judgement::kFail && std::ranges::any_of(defect.checks, [&](const std::string& name) {
            return language::names_check(name, result.check);
@@ -123,6 +108,21 @@ DefectFinding finding_of(const KnownDefect& defect, const Report& report) {
 }
 
 }  // namespace
+
+// An engine may consist of several servers: "postgresql+patroni" has the version "15.20 + 3.1.2". The last engine
+// counts, because a server that only supports another of its kind is created before it.
+std::string version_of_server(const std::string& server, const std::vector<RunRecord::Engine>& engines) {
+  std::string version;
+  for (const RunRecord::Engine& engine : engines) {
+    const std::string name = engine.engine.substr(0, engine.engine.find(" (broken: "));
+    const std::vector<std::string> names = split_at(name, "+");
+    const std::vector<std::string> versions = split_at(engine.version, " + ");
+    for (std::size_t i = 0; i < std::min(names.size(), versions.size()); ++i) {
+      if (names[i] == server) version = versions[i];
+    }
+  }
+  return version;
+}
 
 Result<KnownDefect> with_version_that_ran(KnownDefect defect, const std::vector<RunRecord::Engine>& engines) {
   const servers::Constraint affected = CHAMBER_TRY(servers::Constraint::parse(defect.versions));

@@ -11,6 +11,9 @@
 
 namespace chamber {
 
+// Empty if it did not run.
+[[nodiscard]] std::string version_of_server(const std::string& server, const std::vector<RunRecord::Engine>& engines);
+
 // Fills in `ran` and `affected`. Returns kInput when `versions` is not a version requirement.
 [[nodiscard]] Result<RunRecord::KnownDefect> with_version_that_ran(RunRecord::KnownDefect defect,
                                                                    const std::vector<RunRecord::Engine>& engines);

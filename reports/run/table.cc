@@ -157,7 +157,7 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
                        writer.judged(Judgement::kInconclusive, "! stand-in     "), escape_terminal(component));
   }
   for (const DefectFinding& finding : defect_findings(report)) out += writer.wrapped(finding.text, 2);
-  for (const std::string& note : run_notes(report)) out += writer.wrapped(note, 2);
+  for (const std::string& note : run_notes(report, Notes::kActionable)) out += writer.wrapped(note, 2);
   std::string_view remark = known_defect_of(report).empty() ? "" : ", known defect";
   if (options.is_broken && conclusion.judgement == Judgement::kFail) {
     remark = ", as expected: this run is broken on purpose";

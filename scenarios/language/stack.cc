@@ -17,6 +17,9 @@ using document::Source;
 
 constexpr std::string_view kMinimal = "minimal";
 constexpr std::string_view kDefaultVersion = "default";
+constexpr const char* kCurrent = "current";
+constexpr const char* kPinnedVersion = "pinned";
+constexpr const char* kChosenAsCurrent = "versions: current";
 
 Shape<std::string> profile_shape() {
   return document::one_of("a stack profile", {{"minimal", "One node of each component."},
@@ -112,6 +115,7 @@ Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
   Object<StackEntry> object("a map of components", "The components, each with its node count or its settings.");
   object.optional("profile", &StackEntry::profile, profile_shape(), "The profile that the other keys modify.");
   object.optional("kubernetes", &StackEntry::kubernetes, kubernetes_shape(), "The Kubernetes cluster.");
+  object.optional("versions", &StackEntry::versions, versions_shape(), "The versions of the servers that name none.");
   std::vector<std::string> keys = {"profile"};
   for (const ComponentSpec& spec : vocabulary.components) {
     keys.push_back(spec.name);
@@ -148,12 +152,54 @@ std::vector<std::string> needs_of(const ComponentSpec& spec, const StackEntry& e
   return needs;
 }
 
-std::vector<std::string> replaced_by_operator(const ComponentSpec& spec, const StackEntry& entry) {
+bool has_operator(const ComponentSpec& spec, const StackEntry& entry) {
   const auto written = entry.components.find(spec.name);
-  if (!spec.operator_choice || written == entry.components.end()) return {};
+  if (!spec.operator_choice || written == entry.components.end()) return false;
   const auto* const setting = written->second.settings.find(spec.operator_choice->setting);
-  if (setting == nullptr || to_text(setting->value) != spec.operator_choice->value) return {};
-  return spec.operator_choice->replaces;
+  return setting != nullptr && to_text(setting->value) == spec.operator_choice->value;
+}
+
+// The operator replaces a component only where no other one needs it.
+void drop_replaced_components(const ComponentSpec& operated, const Vocabulary& vocabulary,
+                              std::map<std::string, Located<std::int64_t>>& counts) {
+  for (const std::string& name : operated.operator_choice->replaces) {
+    const bool is_needed = std::ranges::any_of(vocabulary.components, [&](const ComponentSpec& other) {
+      return other.name != operated.name && counts.contains(other.name) && std::ranges::count(other.needs, name) > 0;
+    });
+    if (!is_needed) counts.erase(name);
+  }
+}
+
+// Replaces the versions "current" and "pinned". With `versions: current`, those that are not written are "current".
+void choose_versions(const ComponentSpec& spec, const StackEntry& entry, const Vocabulary& vocabulary,
+                     ResolvedComponent& component, Mistakes& mistakes) {
+  if (!vocabulary.current_version || spec.declaration) return;
+  const bool is_for_all = entry.versions && **entry.versions == kCurrent;
+  // Empty for the default.
+  const auto version_of = [&](const std::string& server, const std::string& asked) {
+    if (asked != kCurrent) return std::string();
+    const Result<std::string> version = vocabulary.current_version(server);
+    if (!version) mistakes.add(entry.source, version.error().message());
+    return version.value_or("");
+  };
+  const std::string own = server_of_engine(spec, *component.engine);
+  const bool is_borrowed = own != spec.name && vocabulary.component(own) != nullptr;  // that component decides
+  std::string asked =
+      is_for_all && !is_borrowed && component.version.source.is_default() ? kCurrent : *component.version;
+  if (asked == kCurrent || asked == kPinnedVersion) {
+    const std::string version = version_of(own, asked);
+    component.version = {std::string(kDefaultVersion), {}};
+    if (!version.empty()) component.version = {version, Source::said(kChosenAsCurrent)};
+  }
+  for (const std::string& server : spec.version_settings) {
+    const bool is_operator = spec.operator_choice && spec.operator_choice->value == server;
+    asked = is_for_all && is_operator == has_operator(spec, entry) ? kCurrent : "";
+    if (const auto* const written = component.settings.find(server)) asked = to_text(written->value);
+    if (asked != kCurrent && asked != kPinnedVersion) continue;
+    component.settings.all().erase(server);
+    if (const std::string version = version_of(server, asked); !version.empty())
+      component.settings.set(server, {version, Source::said(kChosenAsCurrent)});
+  }
 }
 
 // The counts of all components that are brought up, by name.
@@ -204,6 +250,20 @@ void check_common_keys(const ResolvedComponent& component, Mistakes& mistakes) {
 
 }  // namespace
 
+bool is_current_version(const Source& source) {
+  return source.text() == kChosenAsCurrent;
+}
+
+Shape<std::string> versions_shape() {
+  return document::one_of("a choice of versions",
+                          {{kPinnedVersion, "The default versions, which stay the same in later releases of chamber."},
+                           {kCurrent, "The newest versions that this release of chamber has run."}});
+}
+
+std::string server_of_engine(const ComponentSpec& spec, const std::string& engine) {
+  return engine == "auto" ? spec.engines.at(1).name : engine;
+}
+
 const ResolvedComponent* ResolvedStack::find(std::string_view component) const {
   const auto found = std::find_if(components.begin(), components.end(),
                                   [component](const ResolvedComponent& one) { return one.name == component; });
@@ -232,10 +292,13 @@ Shape<StackEntry> stack_shape(const Vocabulary& vocabulary) {
 ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabulary, Mistakes& mistakes) {
   auto counts = resolve_counts(entry, vocabulary);
   for (const ComponentSpec& spec : vocabulary.components) {
-    for (const std::string& name : replaced_by_operator(spec, entry)) counts.erase(name);
+    if (has_operator(spec, entry)) drop_replaced_components(spec, vocabulary, counts);
   }
   ResolvedStack stack;
   if (entry.kubernetes) resolve_kubernetes(*entry.kubernetes, stack, mistakes);
+  if (!stack.kubernetes_version && entry.versions && **entry.versions == kCurrent)
+    stack.kubernetes_version = {kCurrent, Source::said(kChosenAsCurrent)};
+  if (stack.kubernetes_version && **stack.kubernetes_version == kPinnedVersion) stack.kubernetes_version.reset();
   const bool plain = entry.profile && entry.components.empty();
   stack.profile = plain ? *entry.profile : Located<std::string>{"custom", entry.source};
   for (const ComponentSpec& spec : vocabulary.components) {
@@ -255,6 +318,7 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
       component.version = written->second.version.value_or(component.version);
       for (const auto& [name, setting] : written->second.settings.all()) component.settings.set(name, setting);
     }
+    choose_versions(spec, entry, vocabulary, component, mistakes);
     check_common_keys(component, mistakes);
     if (spec.timing && spec.timing->adjust_defaults != nullptr) spec.timing->adjust_defaults(component.settings);
     if (const std::string broken = spec.rule ? spec.rule(component) : ""; !broken.empty()) {
@@ -277,7 +341,7 @@ void expand_short_forms(Node& stack) {
   };
   wrap(stack, "profile");
   for (document::Entry& entry : stack.entries) {
-    if (entry.key != "profile") wrap(entry.value, "nodes");
+    if (entry.key != "profile" && entry.key != "versions") wrap(entry.value, "nodes");
   }
 }
 

@@ -4,6 +4,7 @@
 //   stack: {vault: 3, postgres: {nodes: 3, replication: asynchronous}}
 //   stack: {profile: production, postgres: {replication: asynchronous}}
 //   stack: {profile: production, kubernetes: {nodes: 3}}
+//   stack: {vault: 3, versions: current}
 //
 // A stack that leaves a component out brings up what is named and what that needs (ComponentSpec::needs). How many
 // nodes such a needed component has: as in `production` when the one that needs it has more than one node, else one.
@@ -42,7 +43,14 @@ struct StackEntry {
   std::optional<Located<std::string>> profile;  // "minimal" or "production"
   std::optional<KubernetesEntry> kubernetes = {};
   std::map<std::string, ComponentEntry> components;
+  std::optional<Located<std::string>> versions = {};  // "pinned" or "current"
 };
+
+// Whether `versions: current` chose the value of this source.
+[[nodiscard]] bool is_current_version(const document::Source& source);
+[[nodiscard]] document::Shape<std::string> versions_shape();
+// A server is named like its engine. For "auto" it is the first real engine.
+[[nodiscard]] std::string server_of_engine(const ComponentSpec& spec, const std::string& engine);
 
 // A component with everything that wasn't written filled in.
 struct ResolvedComponent {

@@ -129,6 +129,11 @@ const CheckSpec* Vocabulary::check(std::string_view name) const {
 const BudgetSpec* Vocabulary::budget(std::string_view name) const {
   return named(budgets, name);
 }
+bool Vocabulary::fault_requires(std::string_view name, Capability capability) const {
+  const FaultSpec* const spec = fault(name);
+  return spec != nullptr && std::ranges::count(spec->requirements, capability, &Requirement::capability) > 0;
+}
+
 const EventSpec* Vocabulary::event(std::string_view name) const {
   return named(events, name);
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "fixtures/broken/breakages.h"
+#include "harness/base/result.h"
 #include "harness/cell/capability.h"
 #include "harness/cell/declaration.h"
 #include "harness/document/parameters.h"
@@ -256,6 +257,8 @@ struct Vocabulary {
   std::vector<TestSpec> tests = {};
   std::vector<EventSpec> events = {};
   std::string events_problem = {};  // why a component's events could not be read
+  // The version of a server that `versions: current` selects. Empty: its default one.
+  std::function<Result<std::string>(const std::string& server)> current_version = {};
 
   // Null when there is no such name.
   [[nodiscard]] const ComponentSpec* component(std::string_view name) const;
@@ -265,6 +268,7 @@ struct Vocabulary {
   [[nodiscard]] const CheckSpec* check(std::string_view name) const;
   [[nodiscard]] const BudgetSpec* budget(std::string_view name) const;
   [[nodiscard]] const EventSpec* event(std::string_view name) const;
+  [[nodiscard]] bool fault_requires(std::string_view name, Capability capability) const;
 };
 
 // The values of a setting `broken`: "no" and the names of these.

@@ -31,6 +31,7 @@ struct WorkloadModel {
   std::string_view torn = {};          // the error class of a corrupt read; empty: there is none
   std::int64_t moved_in_trial = 0;     // of accounts: the amount that went from the first to the second before the load
   std::map<std::string, std::string> not_guaranteed = {};  // invariants that the system does not promise, and why
+  bool use_replaces = false;  // of credentials: a use replaces it, so one with an unknown outcome may have ended it
 };
 
 }  // namespace chamber::language

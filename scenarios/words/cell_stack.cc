@@ -18,10 +18,8 @@ Result<void> add_instance(const ResolvedComponent& component, TeamsFiles files, 
                     .engine = *component.engine,
                     .settings = component.settings,
                     .declaration = component.declaration};
-  if (!component.version.source.is_default()) {
-    // A server is named like its engine. With "auto" the version is that of the first real engine.
-    cell.versions[*component.engine == "auto" ? spec.engines.at(1).name : *component.engine] = *component.version;
-  }
+  if (!component.version.source.is_default())
+    cell.versions[server_of_engine(spec, *component.engine)] = *component.version;
   for (const std::string& server : spec.version_settings) {
     if (const auto version = CHAMBER_TRY(component.settings.maybe<std::string>(server)))
       cell.versions[server] = *version;
@@ -46,8 +44,7 @@ Result<void> add_instance(const ResolvedComponent& component, TeamsFiles files, 
 }
 
 bool requires_capability(const FaultEntry& fault, Capability capability) {
-  const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
-  return spec != nullptr && std::ranges::count(spec->requirements, capability, &Requirement::capability) > 0;
+  return standard_vocabulary().fault_requires(*fault.kind, capability);
 }
 
 std::set<std::string, std::less<>> targeted_components(const FaultEntry& fault) {

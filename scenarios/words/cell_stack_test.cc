@@ -40,6 +40,33 @@ TEST(CellStack, HasTheServersOfItsComponents) {
               testing::Contains(ServerNeed{{"postgresql", "patroni", "pgbackrest"}}));
 }
 
+TEST(CellStack, CurrentVersionsFillInThoseThatAreNotWritten) {
+  using testing::Key;
+  using testing::Pair;
+  using testing::UnorderedElementsAre;
+  EXPECT_THAT(cell("{vault: 1, postgres: 1}")->versions, testing::IsEmpty());
+  const auto current = cell("{versions: current, vault: 1, postgres: 1}");
+  EXPECT_THAT(current->versions, UnorderedElementsAre(Pair("vault", testing::StartsWith("2.")),
+                                                      Pair("patroni", testing::StartsWith("4.")), Key("kubernetes")));
+  EXPECT_EQ(current->settings<PostgresSettings>().ttl, std::chrono::seconds(20));
+  EXPECT_THAT(cell("{versions: current, postgres: {manager: cloudnative-pg}}")->versions,
+              UnorderedElementsAre(Key("cloudnative-pg"), Key("kubernetes")));
+  EXPECT_THAT(cell("{vault: {version: current}, postgres: {version: current}}")->versions,
+              UnorderedElementsAre(Key("vault")));
+  EXPECT_THAT(
+      cell("{versions: current, vault: {version: pinned, seal: transit}, postgres: {patroni: pinned}}")->versions,
+      UnorderedElementsAre(Key("kubernetes")));
+  // The transit Vault shares its server.
+  EXPECT_EQ(cell("{versions: current, vault: {version: 1.21.1, seal: transit}}")->versions.at("vault"), "1.21.1");
+}
+
+TEST(CellStack, KeepsTheLoadBalancerBesideAnOperatorOnlyForIdentity) {
+  EXPECT_EQ(cell("{postgres: {manager: cloudnative-pg}}")->nodes("loadbalancer"), 0);
+  const auto stack = cell("{identity: 1, postgres: {manager: cloudnative-pg}}");
+  EXPECT_EQ(stack->nodes("loadbalancer"), 1);
+  EXPECT_EQ(stack->nodes("dcs"), 0);
+}
+
 TEST(CellStack, CarriesSettings) {
   const auto stack = cell(
       "{vault: {nodes: 3, performance_multiplier: 5, broken: drops_acknowledged_writes}, identity: {nodes: 1, engine: "

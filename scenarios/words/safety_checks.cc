@@ -152,12 +152,15 @@ Checks staleness(const CheckRequest& request) {
 
 Checks handed_out(const CheckRequest& request) {
   const std::string& kind = request.entry.kind;
+  const Result<const LoadEntry*> load = request.load();
+  const WorkloadSpec* const workload = load ? standard_vocabulary().workload(*(*load)->workload) : nullptr;
   return one<HandedOutOptions>(request.name(), check_handed_out,
                                {.check = kind,
                                 .workload = request.subject(),
                                 .what = kind == "tokens_valid" ? "token" : "credential",
                                 .bound = CHAMBER_TRY(request.entry.parameters.get<Duration>("within")),
-                                .grace_after_faults = request.grace_after_faults});
+                                .grace_after_faults = request.grace_after_faults,
+                                .use_replaces = workload != nullptr && workload->model.use_replaces});
 }
 
 Checks audit_complete(const CheckRequest& request) {

@@ -1,9 +1,11 @@
+#include <algorithm>
 #include <map>
 #include <mutex>
 
 #include "chaos/fault.h"
 #include "fixtures/platform/failover/failover_steps.h"
 #include "fixtures/registry/registry.h"
+#include "fixtures/servers/catalogue.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
@@ -31,8 +33,16 @@ void add_named_events(Vocabulary& words) {
   }
 }
 
+Result<std::string> current_version_of(const std::string& server) {
+  static const Result<servers::Catalogue> kCatalogue = servers::Catalogue::open();
+  if (!kCatalogue) return tl::unexpected(kCatalogue.error());
+  const auto entry = std::ranges::find(kCatalogue->entries, server, &servers::Entry::name);
+  return entry == kCatalogue->entries.end() ? std::string() : entry->current;
+}
+
 Vocabulary collect_words() {
   Vocabulary words;
+  words.current_version = current_version_of;
   words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."},
                    {kKubernetesApi, "", "The Kubernetes API's end of the links. Only `to` accepts it."}};
   for (const ActionDefinition& fault : fault_definitions()) {

@@ -3,7 +3,7 @@
 name: release
 about: Our scenarios and the built-in ones that suit a hosted runner, on the whole platform and on kind.
 axes:
-  environment: [production]
+  environment: [production-current]
   configuration: [minimal, complete]
   substrate: [local, kind]
   scenario: ['*']
@@ -40,6 +40,7 @@ exclude:
   - {scenario: track-record/*, because: "they reproduce upstream bugs of particular releases"}
   - {scenario: deployment/*-upgraded*, because: "they upgrade between fixed versions; extend one in ours/ with the versions that we run"}
   - {scenario: deployment/state-locked, because: "it needs OpenTofu; remove this line if we keep its state in MinIO"}
+  - {scenario: seal/root-token-revoked-and-regenerated, because: "from 2.0 on, Vault generates no root token from shares alone"}
   - {scenario: seal/kms-*, because: "their KMS is an emulator, which the gate's rule real_engines refuses"}
   - {scenario: failover/postgres-killed-for-memory, because: "it needs root, and jobs on hosted runners are not root"}
   - {configuration: minimal, substrate: local, because: a local case has the whole platform}

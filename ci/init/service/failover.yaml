@@ -1,6 +1,6 @@
 name: SERVICE-survives-failover
 about: When the PostgreSQL primary is killed, SERVICE loses no write and serves again soon after the failover.
-stack: {postgres: 3, SERVICE: 1}  # raise the count if SERVICE runs with several replicas
+stack: {versions: current, postgres: 3, SERVICE: 1}  # raise the count if SERVICE runs with several replicas
 load:
   - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
 faults:

@@ -1,7 +1,7 @@
 # Finds reads that go to a standby and miss a write that was acknowledged.
 name: SERVICE-survives-lagging-standby
 about: While the standbys lag behind the PostgreSQL primary, SERVICE still reads what it has written.
-stack: {postgres: {nodes: 3, replication: asynchronous}, SERVICE: 1}
+stack: {versions: current, postgres: {nodes: 3, replication: asynchronous}, SERVICE: 1}
 load:
   - {workload: SERVICE.api, rate: 20/s, timeout: 2s}
 faults:

@@ -81,7 +81,8 @@ Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
   const auto why_not = [&](const std::string& platform, const language::Plan& scenario) {
     return why_not_on_platform(platform, scenario, targets);
   };
-  matrix::Plan plan = CHAMBER_TRY(matrix::make_plan(read, {environments, catalogue, vocabulary, why_not}));
+  const auto no_server = CHAMBER_TRY(real_server_check(options.common.servers));
+  matrix::Plan plan = CHAMBER_TRY(matrix::make_plan(read, {environments, catalogue, vocabulary, why_not, no_server}));
   if (plan.cases.empty() && !targets.empty()) {
     return fail(ErrorKind::kInput, "no scenario of {0} fits {1}; `chamber doctor --on {1} --no-cluster` says why",
                 plan.matrix, targets.begin()->first);
@@ -359,8 +360,9 @@ Result<ShardOf> shard_of(const std::string& text) {
   return shard;
 }
 
-Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name) {
+Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name, const CommonOptions& common) {
   MatrixOptions options;
+  options.common = common;
   options.matrix = name;
   const matrix::Plan made = CHAMBER_TRY(whole_plan_of(options));
   return extra_servers(made, CHAMBER_TRY(language::Catalogue::open()));

@@ -60,7 +60,8 @@ struct ShardOf {
 [[nodiscard]] Result<ShardOf> shard_of(const std::string& text);
 
 // The servers that the matrix needs beyond those of a plain `chamber servers get`: "prometheus", "vault@1.21.1".
-[[nodiscard]] Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name);
+[[nodiscard]] Result<std::set<std::string>> extra_servers_of_matrix(const std::string& name,
+                                                                    const CommonOptions& common);
 
 struct GateOptions {
   CommonOptions common;

@@ -231,7 +231,8 @@ TEST_F(MatrixTest, CasesOnKindGetTheServersThatTheBuiltNodeImageLacks) {
                                    "name: pods\nabout: x\naxes: {environment: [as-written], configuration: [minimal], "
                                    "substrate: [kind], scenario: [failover/ingress-survives-eviction, "
                                    "failover/pooler-follows-switchover, deployment/vault-upgraded-node-by-node]}\n");
-  const std::string usual = chamber({"servers", "get", "--dry-run"}).out;
+  std::string usual = chamber({"servers", "get", "--dry-run"}).out;
+  usual.erase(usual.rfind('\n', usual.find('@')) + 1);  // the current versions, which this matrix does not use
   const std::vector<std::string> get{"servers", "get", "--dry-run", "--for", matrix};
   EXPECT_EQ(chamber(get).out, usual) << "a cell on an official node image downloads its own servers";
 

@@ -2,10 +2,11 @@
 
 #include <algorithm>
 
-#include "fixtures/servers/catalogue.h"
+#include "fixtures/servers/locate.h"
 #include "fixtures/substrates/attach/attach_file.h"
 #include "harness/session/client/fill_cell.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/language/times/limit_scope.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
 
@@ -74,6 +75,29 @@ Result<std::string> why_not_on_platform(const std::string& file, const language:
     return fail(ErrorKind::kInput, "{} does not exist; `chamber init --from .` in your repository writes one", file);
   }
   return CHAMBER_TRY(target_of(file, targets))->why_not_on_platform(plan);
+}
+
+Result<std::function<std::string(const language::Plan&)>> real_server_check(const GivenServers& given) {
+  const auto known = CHAMBER_TRY(servers::Catalogue::open());
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.given = given;
+  std::vector<std::string> missing;
+  for (const servers::Entry& entry : known.entries) {
+    if (entry.stand_in.empty() || servers::is_given(entry, surroundings)) continue;
+    if (!servers::locate(known, entry.name, surroundings)) missing.push_back(entry.name);
+  }
+  return std::function([missing](const language::Plan& plan) -> std::string {
+    // A team's own scenario stays, so that the gate misses it.
+    if (missing.empty() || !language::is_from_catalogue(plan.name.source)) return "";
+    for (const ServerNeed& need :
+         language::cell_stack(plan, language::TeamsFiles::kNamed).value_or(Stack()).servers()) {
+      if (need.stand_in.empty() && std::ranges::count(missing, need.names.front()) > 0) {
+        return fmt::format("it needs the real {0}, which this machine lacks; `chamber servers get {0}` gets it",
+                           need.names.front());
+      }
+    }
+    return "";
+  });
 }
 
 bool attaches_to_platform(const matrix::Plan& plan) {

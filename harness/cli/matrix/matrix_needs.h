@@ -1,6 +1,7 @@
 // What the cases of a matrix need from a machine. Nothing is started to find that out.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -30,6 +31,9 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
 // The optional servers and the specific versions that the plan's cases need on this machine.
 [[nodiscard]] Result<std::set<std::string>> extra_servers(const matrix::Plan& plan,
                                                           const language::Catalogue& catalogue);
+
+// For matrix::PlanSources::why_no_real_server.
+[[nodiscard]] Result<std::function<std::string(const language::Plan&)>> real_server_check(const GivenServers& given);
 
 // Whether a case runs on an attach file. Such a platform takes one run at a time.
 [[nodiscard]] bool attaches_to_platform(const matrix::Plan& plan);

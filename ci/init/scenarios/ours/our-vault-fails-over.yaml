@@ -2,7 +2,7 @@
 # Begins as chamber's own, which `chamber describe failover/vault-leader-killed` prints, and says only what differs here.
 about: Killing the leader of our Vault loses no acknowledged secret.
 extends: failover/vault-leader-killed
-stack: {vault: {nodes: 3}}
+stack: {vault: {nodes: 3}, versions: current}
 duration: 30s
 fails_when:
   about: A proxy in front of each node acknowledges every 50th write and drops it.
