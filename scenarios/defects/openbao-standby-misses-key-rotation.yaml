@@ -15,12 +15,12 @@ faults:
   - {at: 4s, do: vault.rotate-barrier}
 duration: 24s
 checks:
-  - {linearizable: vault.register}
+  - {staleness: vault.register, at_most: 15s}  # standby reads lag
   - {outage: vault.register, at_most: 3s, total: 3s}
 known_defects:
   - server: openbao
     versions: ==2.7.2
-    checks: [nodes recovered]
+    checks: [outage vault.register, service restored vault.register]
     after: vault.rotate-barrier
     log: no decryption key available for term
     about: A standby that serves reads learns a new barrier key only from the Raft log, so it misses one that arrives in a snapshot.

@@ -224,6 +224,15 @@ TEST_F(MatrixTest, ARunThatWasDeletedIsTold) {
   EXPECT_THAT(text_of(root_ / "merged/summary.md"), HasSubstr("no longer exists"));
 }
 
+TEST_F(MatrixTest, APatternLeavesOutLoginsOnTheStandIn) {
+  const std::string matrix = write("logins.yaml",
+                                   "name: logins\nabout: x\naxes: {environment: [as-written], "
+                                   "scenario: [failover/logins-*, failover/identity-*], "
+                                   "vary: {stack.identity.engine: [standin]}}\n");
+  const std::string plan = chamber({"matrix", "plan", matrix}).out;
+  EXPECT_THAT(plan, HasSubstr("the case asks for another engine"));
+}
+
 TEST_F(MatrixTest, CasesOnKindGetTheServersThatTheBuiltNodeImageLacks) {
   environment_["CHAMBER_CACHE"] = root_ / "cache";
   environment_.erase("CHAMBER_NODE_IMAGE");

@@ -1,6 +1,7 @@
 #include "harness/cli/matrix/matrix_needs.h"
 
 #include <algorithm>
+#include <map>
 
 #include "fixtures/servers/locate.h"
 #include "fixtures/substrates/attach/attach_file.h"
@@ -81,20 +82,28 @@ Result<std::function<std::string(const language::Plan&)>> real_server_check(cons
   const auto known = CHAMBER_TRY(servers::Catalogue::open());
   servers::Surroundings surroundings = servers::Surroundings::of_process();
   surroundings.given = given;
-  std::vector<std::string> missing;
+  std::map<std::string, bool> is_here;  // of the servers that have a stand-in
   for (const servers::Entry& entry : known.entries) {
-    if (entry.stand_in.empty() || servers::is_given(entry, surroundings)) continue;
-    if (!servers::locate(known, entry.name, surroundings)) missing.push_back(entry.name);
+    if (entry.stand_in.empty()) continue;
+    is_here[entry.name] =
+        servers::is_given(entry, surroundings) || servers::locate(known, entry.name, surroundings).has_value();
   }
-  return std::function([missing](const language::Plan& plan) -> std::string {
-    // A team's own scenario stays, so that the gate misses it.
-    if (missing.empty() || !language::is_from_catalogue(plan.name.source)) return "";
-    for (const ServerNeed& need :
-         language::cell_stack(plan, language::TeamsFiles::kNamed).value_or(Stack()).servers()) {
-      if (need.stand_in.empty() && std::ranges::count(missing, need.names.front()) > 0) {
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  return std::function([is_here, catalogue](const language::Plan& plan) -> std::string {
+    // A team's own scenario stays, so that the gate misses it. So does one whose environment asks for the server.
+    if (!language::is_from_catalogue(plan.name.source)) return "";
+    const auto request = catalogue.request(plan.name.source.file());
+    if (!request) return request.error().message();
+    const auto written = language::stack_of(*request, language::standard_vocabulary());
+    if (!written) return written.error().message();
+    for (const auto& [server, is_installed] : is_here) {
+      const auto runs_it = [&server = server](const language::ResolvedComponent& one) { return *one.engine == server; };
+      if (std::ranges::none_of(written->components, runs_it)) continue;
+      if (std::ranges::none_of(plan.stack.components, runs_it))
+        return fmt::format("it needs the real {}, and the case asks for another engine", server);
+      if (!is_installed)
         return fmt::format("it needs the real {0}, which this machine lacks; `chamber servers get {0}` gets it",
-                           need.names.front());
-      }
+                           server);
     }
     return "";
   });
