@@ -371,7 +371,7 @@ TEST(CommittedMatrices, EnvironmentsCanBeRead) {
   const std::string text{std::istreambuf_iterator<char>(file), {}};
   const auto environments = read_environments(text, "matrix/environments.yaml");
   ASSERT_TRUE(environments.ok()) << environments.error().message();
-  EXPECT_EQ(environments->environments.size(), 7U);
+  EXPECT_EQ(environments->environments.size(), 9U);
   EXPECT_EQ(environments->configurations.size(), 3U);
 }
 
