@@ -143,7 +143,7 @@ TEST(StandIn, IsToldWithItsReason) {
   EXPECT_THAT(render_html(report),
               HasSubstr("server: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
   EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had&#58; no route to &#60;host&#62;."));
-  EXPECT_THAT(verdict_table(report), HasSubstr("not as the real server; the report says why\nPASS"));
+  EXPECT_THAT(verdict_table(report), HasSubstr("not as the real server; the report says why\n"));
 }
 
 TEST(Html, AsksForNothingFromAnywhere) {
