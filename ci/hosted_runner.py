@@ -55,9 +55,9 @@ def make_home(home: Path, names: Sequence[str], placeholders: bool) -> None:
             continue
         if "@" in name:
             subprocess.run(["chamber", "servers", "get", name], check=True)
-            version = Path(*name.split("@"))
-            if (OUR_SERVERS / version).exists() and not (cache / version).exists():  # otherwise it is the default one
-                shutil.copytree(OUR_SERVERS / version, cache / version, symlinks=True, copy_function=link_or_copy)
+            folder = Path(*name.split("@"))
+            if (OUR_SERVERS / folder).exists() and not (cache / folder).exists():  # otherwise it is the default one
+                shutil.copytree(OUR_SERVERS / folder, cache / folder, symlinks=True, copy_function=link_or_copy)
             continue
         choices = [name, "standin"] if name == "zitadel" else [name]
         if not here.keys() & set(choices):
