@@ -225,10 +225,12 @@ TEST_F(MatrixTest, ARunThatWasDeletedIsTold) {
 }
 
 TEST_F(MatrixTest, APatternLeavesOutLoginsOnTheStandIn) {
-  const std::string matrix = write("logins.yaml",
-                                   "name: logins\nabout: x\naxes: {environment: [as-written], "
-                                   "scenario: [failover/logins-*, failover/identity-*], "
-                                   "vary: {stack.identity.engine: [standin]}}\n");
+  fs::create_directories(root_ / "team/matrix");
+  write("team/matrix/environments.yaml", "environments: {fake: {about: x, settings: {identity: {engine: standin}}}}\n");
+  environment_["CHAMBER_PROJECT"] = root_ / "team";
+  const std::string matrix = write(
+      "logins.yaml",
+      "name: logins\nabout: x\naxes: {environment: [fake], scenario: [failover/logins-*, failover/identity-*]}\n");
   const std::string plan = chamber({"matrix", "plan", matrix}).out;
   EXPECT_THAT(plan, HasSubstr("the case asks for another engine"));
 }
