@@ -238,7 +238,7 @@ Result<Layer> read_layer(std::string name, const Settings& settings, const docum
   document::Mistakes mistakes;
   document::Node stack = settings;
   for (const document::Entry& component : settings.entries) {
-    if (component.key == "profile" || component.key == "versions") {
+    if (component.key == "profile" || language::is_choice_of_versions(component.key, component.value)) {
       mistakes.add(component.key_source,
                    fmt::format("write `{}` beside an environment's `settings`, not in them", component.key));
     }

@@ -17,6 +17,7 @@ using document::Source;
 
 constexpr std::string_view kMinimal = "minimal";
 constexpr std::string_view kDefaultVersion = "default";
+constexpr const char* kVersionsKey = "versions";
 constexpr const char* kCurrent = "current";
 constexpr const char* kPinnedVersion = "pinned";
 constexpr const char* kChosenAsCurrent = "versions: current";
@@ -115,12 +116,19 @@ Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
   Object<StackEntry> object("a map of components", "The components, each with its node count or its settings.");
   object.optional("profile", &StackEntry::profile, profile_shape(), "The profile that the other keys modify.");
   object.optional("kubernetes", &StackEntry::kubernetes, kubernetes_shape(), "The Kubernetes cluster.");
-  object.optional("versions", &StackEntry::versions, versions_shape(), "The versions of the servers that name none.");
+  if (vocabulary.component(kVersionsKey) == nullptr) {
+    object.optional(kVersionsKey, &StackEntry::versions, versions_shape(),
+                    "The versions of the servers that name none.");
+  }
   std::vector<std::string> keys = {"profile"};
   for (const ComponentSpec& spec : vocabulary.components) {
     keys.push_back(spec.name);
     const Shape<ComponentEntry> shape = component_shape(spec, vocabulary);
     const auto set = [shape, name = spec.name](StackEntry& stack, const Node& node, Mistakes& mistakes) {
+      if (is_choice_of_versions(name, node)) {
+        stack.versions = {node.text, node.source};
+        return true;
+      }
       std::optional<ComponentEntry> entry = shape.read(node, mistakes);
       if (!entry) return false;
       stack.components.insert_or_assign(name, *std::move(entry));
@@ -128,8 +136,9 @@ Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
     };
     const auto get = [shape, name = spec.name](const StackEntry& stack) -> std::optional<Json> {
       const auto found = stack.components.find(name);
-      if (found == stack.components.end()) return std::nullopt;
-      return shape.write(found->second);
+      if (found != stack.components.end()) return shape.write(found->second);
+      if (name == kVersionsKey && stack.versions) return Json(**stack.versions);
+      return std::nullopt;
     };
     object.field(spec.name, "", false, shape.schema(), set, get);
   }
@@ -254,6 +263,11 @@ bool is_current_version(const Source& source) {
   return source.text() == kChosenAsCurrent;
 }
 
+bool is_choice_of_versions(std::string_view key, const Node& value) {
+  if (key != kVersionsKey || value.kind != Node::Kind::kScalar) return false;
+  return value.text == kCurrent || value.text == kPinnedVersion;
+}
+
 Shape<std::string> versions_shape() {
   return document::one_of("a choice of versions",
                           {{kPinnedVersion, "The default versions, which stay the same in later releases of chamber."},
@@ -341,7 +355,9 @@ void expand_short_forms(Node& stack) {
   };
   wrap(stack, "profile");
   for (document::Entry& entry : stack.entries) {
-    if (entry.key != "profile" && entry.key != "versions") wrap(entry.value, "nodes");
+    // A misspelt choice of versions stays as it is, so that the message names the choices.
+    const bool is_word = entry.value.text.find_first_not_of("0123456789") != std::string::npos;
+    if (entry.key != "profile" && !(entry.key == kVersionsKey && is_word)) wrap(entry.value, "nodes");
   }
 }
 

@@ -48,6 +48,8 @@ struct StackEntry {
 
 // Whether `versions: current` chose the value of this source.
 [[nodiscard]] bool is_current_version(const document::Source& source);
+// A team's service may be named `versions`, so the value decides what that key of a stack means.
+[[nodiscard]] bool is_choice_of_versions(std::string_view key, const document::Node& value);
 [[nodiscard]] document::Shape<std::string> versions_shape();
 // A server is named like its engine. For "auto" it is the first real engine.
 [[nodiscard]] std::string server_of_engine(const ComponentSpec& spec, const std::string& engine);

@@ -16,8 +16,7 @@ struct Outcome {
   std::string complaint;
 };
 
-Outcome resolve(std::string_view text) {
-  const Vocabulary& vocabulary = standard_vocabulary();
+Outcome resolve(std::string_view text, const Vocabulary& vocabulary = standard_vocabulary()) {
   document::Mistakes mistakes;
   const auto node = document::parse(text, "a", mistakes);
   std::optional<StackEntry> entry;
@@ -45,6 +44,19 @@ TEST(ResolvedStack, HasProfiles) {
             "vault 5, postgres 3, dcs 3, loadbalancer 2, identity 2, objectstore 4");
   EXPECT_EQ(*resolve("production").stack.profile, "production");
   EXPECT_EQ(*resolve("{vault: 1}").stack.profile, "custom");
+}
+
+TEST(ResolvedStack, AServiceMayBeNamedVersions) {
+  Vocabulary vocabulary = standard_vocabulary();
+  ComponentSpec service = *vocabulary.component("dcs");
+  service.name = "versions";
+  vocabulary.components.push_back(service);
+  EXPECT_EQ(resolve("{versions: 3}", vocabulary).stack.nodes("versions"), 3);
+  EXPECT_EQ(resolve("{versions: {nodes: 3}}", vocabulary).stack.nodes("versions"), 3);
+  const Outcome current = resolve("{vault: 1, versions: current}", vocabulary);
+  ASSERT_EQ(current.complaint, "");
+  EXPECT_EQ(current.stack.nodes("versions"), 0);
+  EXPECT_TRUE(is_current_version(current.stack.find("vault")->version.source));
 }
 
 TEST(ResolvedStack, BringsUpWhatIsNamedAndWhatThatNeeds) {
