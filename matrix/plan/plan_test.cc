@@ -440,6 +440,18 @@ TEST_F(MatrixPlan, APatternLeavesOutWhatNeedsAMissingServerButANameDoesNot) {
   EXPECT_THAT(named.cases[0].cannot.value_or(""), HasSubstr("it is missing"));
 }
 
+TEST_F(MatrixPlan, AVariedValueCanMakeACaseImpossible) {
+  why_no_real_server_ = [](const language::Plan& scenario) {
+    return std::string(scenario.stack.nodes("vault") == 5 ? "it is missing" : "");
+  };
+  const Plan made = good(std::string(kHead) +
+                         "axes: {environment: [as-written], scenario: [failover/vault-killed],\n"
+                         "  vary: {stack.vault.nodes: [3, 5]}}\n");
+  ASSERT_EQ(made.cases.size(), 2U);
+  EXPECT_FALSE(made.cases[0].cannot);
+  EXPECT_EQ(made.cases[1].cannot, "not on local: it is missing");
+}
+
 TEST_F(MatrixPlan, APlatformThatCannotBeReadIsAnErrorAndNoExclusion) {
   why_not_on_platform_ = [](const std::string& file, const language::Plan&) -> Result<std::string> {
     return fail(ErrorKind::kInput, "{}:2:3: wrong", file);

@@ -342,6 +342,10 @@ class Planner {
     const Fitted fitted = CHAMBER_TRY(fitter_.varied(fitted_of(row), values.back(), varied));
     Case test{.id = id_of(row), .values = values, .variant = variant_text(varied)};
     test.cannot = fitted.cannot;
+    // The rules that leave cases out do not see the varied values.
+    const std::string& substrate = values[axis("substrate")];
+    if (const std::string why = fitted.why_not_on(substrate); !why.empty() && !test.cannot)
+      test.cannot = fmt::format("not on {}: {}", substrate, why);
     test.overridden = fitted.overrides.overridden;
     test.estimate = fitted.estimate;
     if (*matrix_.run.shift_faults) test.estimate.seconds += fitted.cycle_s / 2;
