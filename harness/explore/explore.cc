@@ -142,8 +142,21 @@ class Exploration {
     return {};
   }
 
+  // A candidate that has a file can still turn out to be a duplicate.
+  Result<void> remove_files_of_withdrawn(const std::vector<Finding>& findings) const {
+    for (const Finding& earlier : summary_.findings) {
+      const std::string file = scenario_path(earlier);
+      if (file.empty() || std::ranges::count(findings, file, scenario_path) > 0) continue;
+      std::error_code problem;
+      std::filesystem::remove(directory_.path() / file, problem);
+      if (problem) return fail_errno(problem.value(), "removing {}", file);
+    }
+    return {};
+  }
+
   // After each trial, so that a search that is killed has its reports.
   Result<void> publish(std::vector<Finding> findings) {
+    CHAMBER_CHECK(remove_files_of_withdrawn(findings));
     summary_ = summarise(space_, records_, std::move(findings));
     summary_.like = options_.like;
     summary_.seed = directory_.seed();

@@ -6,6 +6,7 @@
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/replicas/replicas_agree.h"
 #include "harness/explore/findings/known.h"
+#include "harness/session/run_artifacts.h"
 #include "reports/evidence/run_events.h"
 #include "reports/run/known_defects.h"
 
@@ -87,6 +88,7 @@ class Classifier {
     const bool is_busy = std::ranges::any_of(report_.verdict.results, blames_machine);
     if (check.kind() == kReplicasAgree) return SymptomKind::kReplicas;
     if (check.kind() == kNoServerCrashed) return SymptomKind::kCrash;
+    if (check.kind() == kNoSecretLeaked) return SymptomKind::kGuarantee;
     // An action's own verification expects a healthy system.
     if (check.kind() == "upheld")
       return trial_.faults.size() == 1 && !is_busy ? std::optional(SymptomKind::kGuarantee) : std::nullopt;

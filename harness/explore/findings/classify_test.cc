@@ -1,6 +1,7 @@
 #include "harness/explore/findings/classify.h"
 
 #include "harness/explore/test_search.h"
+#include "harness/history/test_files.h"
 
 namespace chamber::explore {
 namespace {
@@ -39,6 +40,7 @@ TEST_F(ExploreClassifier, OnlyGraveViolationsMakeACandidate) {
   EXPECT_EQ(dead_node(), Ending::kFailed);
   EXPECT_EQ(ending_of("replicas agree postgres", {ViolationClass::kStale, 1}), Ending::kFailed);
   EXPECT_EQ(ending_of("no server crashed", {ViolationClass::kUnhealthy, 1}), Ending::kFailed);
+  EXPECT_EQ(ending_of("no_secret_leaked", {.count = 1}), Ending::kFailed);
   EXPECT_NE(ending_of("nodes recovered", {ViolationClass::kUnhealthy, 1}), Ending::kFailed);
   EXPECT_NE(ending_of("latency postgres.append", {ViolationClass::kSlow, 1}), Ending::kFailed);
   EXPECT_NE(ending_of("no_lost_acks postgres.append", {ViolationClass::kLost, 2, 2}), Ending::kFailed);
@@ -75,6 +77,19 @@ TEST_F(ExploreClassifier, AKnownDefectNeedsItsLogText) {
   EXPECT_EQ(dead_node(), Ending::kExplained);
   space_ = space_of({.like = "postgres-switchover", .known_defects = false});
   EXPECT_EQ(dead_node(), Ending::kFailed);
+}
+
+TEST_F(ExploreClassifier, TheSearchedFileMayDeclareAKnownDefect) {
+  const TestFolder folder;
+  write_bytes(folder / "ours.yaml", R"(name: ours
+extends: failover/postgres-switchover
+known_defects:
+  - {server: patroni, versions: <4, checks: [nodes recovered], log: our text, about: It stays down.}
+)");
+  report_.logged_defect_texts = {"our text"};
+  EXPECT_EQ(dead_node(), Ending::kFailed);
+  space_ = space_of({(folder / "ours.yaml").string()});
+  EXPECT_EQ(dead_node(), Ending::kExplained);
 }
 
 TEST_F(ExploreClassifier, AKnownDefectNeedsTheLinkThatItsScenarioCuts) {

@@ -1,5 +1,6 @@
 #include "harness/explore/findings/known.h"
 
+#include <map>
 #include <sstream>
 
 #include "harness/cell/target_list.h"
@@ -87,20 +88,23 @@ Explanation explanation_of(const language::KnownDefect& defect, const document::
 
 }  // namespace
 
-Result<std::vector<Explanation>> catalogue_defects() {
+Result<std::vector<Explanation>> declared_defects(const std::string& like) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const auto shape = language::known_defects_shape();
   std::vector<Explanation> all;
-  for (const language::CatalogueEntry& entry : catalogue.entries()) {
+  std::map<std::filesystem::path, std::string> names;
+  for (const language::CatalogueEntry& entry : catalogue.entries()) names[entry.file] = entry.name;
+  if (const auto file = catalogue.find(like)) names.emplace(*file, file->stem().string());
+  for (const auto& [file, name] : names) {
     // `chamber list` reports a broken file. It must not stop the search of another one.
-    const auto scenario = read_extended(entry.file, catalogue.folders());
+    const auto scenario = read_extended(file, catalogue.folders());
     const document::Node* const listed = scenario ? scenario->find("known_defects") : nullptr;
     if (listed == nullptr) continue;
     document::Mistakes mistakes;
     const auto defects = shape.read(*listed, mistakes);
     CHAMBER_CHECK(mistakes.result());
     for (const language::KnownDefect& defect : *defects) {
-      Explanation known = explanation_of(defect, *scenario, entry.name);
+      Explanation known = explanation_of(defect, *scenario, name);
       // The name of a check is not enough.
       if (!known.log.empty() || !known.faults.empty()) all.push_back(std::move(known));
     }

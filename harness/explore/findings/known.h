@@ -7,8 +7,9 @@
 
 namespace chamber::explore {
 
-// The `known_defects` of every scenario, a team's own too. One without a log text also needs its scenario's faults.
-[[nodiscard]] Result<std::vector<Explanation>> catalogue_defects();
+// The `known_defects` of every scenario in the catalogue, and of the one that `like` names. One without a log text
+// also needs its scenario's faults.
+[[nodiscard]] Result<std::vector<Explanation>> declared_defects(const std::string& like);
 
 // Report::logged_defect_texts must have the explanation's `log` if a server logged it.
 [[nodiscard]] bool explains(const Explanation& known, const Trial& trial, const Report& report,

@@ -2,6 +2,7 @@
 #include "harness/explore/plan/conflicts.h"
 #include "harness/explore/plan/scenario_text.h"
 #include "harness/explore/test_search.h"
+#include "harness/history/test_files.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber::explore {
@@ -83,6 +84,17 @@ TEST(ExploreScenario, KeepsItsTimesAndTheUsersText) {
   EXPECT_EQ(plan.faults.at(0).end(), 26s);
   EXPECT_THAT(plan.stack.find("postgres")->settings.get<std::string>("parameters").value(),
               testing::HasSubstr("a: {b}, #c"));
+}
+
+TEST(ExploreScenario, OutlastsATeamsStalenessLimit) {
+  const TestFolder folder;
+  write_bytes(folder / "ours.yaml", R"(stack: {application: 1}
+load: [{workload: application.secret, rate: 10/s}]
+checks: [{staleness: application.secret, at_most: 30s}]
+)");
+  const auto baseline = read_trial(space_of({(folder / "ours.yaml").string()}), {});
+  ASSERT_TRUE(baseline) << baseline.error().message();
+  EXPECT_GT(*baseline->scenario.duration, 30s);
 }
 
 TEST(ExploreScenario, CountsDowntimeOnlyWithAHealthyMajority) {

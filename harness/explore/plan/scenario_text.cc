@@ -69,6 +69,19 @@ bool is_tolerated(const Space& space, const Step& step) {
          move.reach != Reach::kSeveral && !is_partial;
 }
 
+// A load that is shorter than a team's `staleness` limit could not exceed it.
+Duration load_length(const Trial& trial, const document::Node* checks) {
+  Duration length = trial.duration();
+  if (checks == nullptr) return length;
+  for (const document::Node& check : checks->items) {
+    const document::Node* const written = check.find("at_most");
+    if (check.find("staleness") == nullptr || written == nullptr) continue;
+    if (const auto limit = document::parse_duration(written->text))
+      length = std::max(length, kFirstFaultAt + *limit + trial.calm);
+  }
+  return length;
+}
+
 }  // namespace
 
 Duration scaled(Duration time, double factor) {
@@ -140,8 +153,9 @@ Result<std::string> scenario_text(const Space& space, const Trial& trial, const 
   for (const Step& step : trial.faults) text += fault_yaml(step, space.move_of(step));
   // The examination of the nodes already waits until they have caught up.
   const document::Node* const settle = keys.find("settle");
-  text += fmt::format("duration: {}\nsettle: {}\nchecks:\n{}", document::to_text(trial.duration()),
-                      settle == nullptr ? "0s" : flow_yaml(*settle), checks);
+  text +=
+      fmt::format("duration: {}\nsettle: {}\nchecks:\n{}", document::to_text(load_length(trial, keys.find("checks"))),
+                  settle == nullptr ? "0s" : flow_yaml(*settle), checks);
   for (const char* const key : {"skip_invariants", "timeouts"}) {
     if (const std::string block = block_yaml(keys.find(key)); !block.empty())
       text += fmt::format("{}:\n{}", key, block);

@@ -175,7 +175,7 @@ Result<Space> make_space(const SpaceRequest& request) {
   const bool varies = request.vary.value_or(!base.is_users);
   if (varies) space.resettable = base.settings;
   if (!varies) space.left_out.emplace_back("Other settings than the given ones: --vary tries them.");
-  if (request.known_defects) space.known = CHAMBER_TRY(catalogue_defects());
+  if (request.known_defects) space.known = CHAMBER_TRY(declared_defects(request.like));
   for (const language::ResolvedComponent& component : base.stack.components) {
     ComponentData data = CHAMBER_TRY(read_component_data(component.name));
     CHAMBER_CHECK(add_upstream_timeouts(space, base, component));
