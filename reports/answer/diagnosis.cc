@@ -141,7 +141,8 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
       return diagnosis;
     }
     return {gravest.text, as_sentence("A known defect of the server: " + defect),
-            "Use a version without the defect, or waive it in the release gate."};
+            "Avoid what triggers it, or waive it in the release gate. Before you rely on another version, run this "
+            "scenario on it."};
   }
   if (report.record.broken_on_purpose) {
     diagnosis.command.clear();

@@ -52,7 +52,9 @@ void add_end_of_life_notes(const std::vector<RunRecord::Engine>& engines, const 
   }
   if (ended.empty()) return;
   notes.push_back(fmt::format("Past upstream's end of life: {}.", fmt::join(ended, ", ")));
-  if (!newer.empty()) notes.back() += fmt::format(" `versions: current` selects {}.", fmt::join(newer, " and "));
+  if (!newer.empty())
+    notes.back() +=
+        fmt::format(" Where no version is written, `versions: current` selects {}.", fmt::join(newer, " and "));
 }
 
 }  // namespace
