@@ -18,6 +18,7 @@
 #include <cstring>
 #include <fstream>
 #include <map>
+#include <set>
 #include <thread>
 
 #include "harness/base/home.h"
@@ -139,15 +140,19 @@ Result<std::map<fs::path, fs::path>> resolved(const std::vector<fs::path>& paths
   return found;
 }
 
-// What the new root does not have yet; a folder of the cell's own (/tmp) is never replaced by the machine's.
-Result<void> show(const std::map<fs::path, fs::path>& paths, const fs::path& old_root, const fs::path& new_root) {
-  for (const auto& [path, real] : paths) {
+// Adds what the cell does not have yet; a directory of its own (/tmp) is never replaced by the machine's. The cell's
+// root must be the root already, or absolute links lead nowhere.
+Result<void> show(const std::map<fs::path, fs::path>& paths, const fs::path& old_root) {
+  const auto add = [&](const fs::path& real, const fs::path& to) -> Result<void> {
+    if (fs::exists(fs::symlink_status(to))) return {};
     const fs::path from = old_root / real.relative_path();
-    const fs::path to = new_root / path.relative_path();
-    // A link of the new root (/etc/NAME) leads somewhere only when that is the root.
-    if (fs::exists(fs::symlink_status(to))) continue;
-    CHAMBER_CHECK(fs::is_directory(from) ? bind_tree(from, to) : bind_file(from, to));
-  }
+    return fs::is_directory(from) ? bind_tree(from, to) : bind_file(from, to);
+  };
+  // Targets come first, because a link that the cell already has may need one.
+  std::set<fs::path> targets;
+  for (const auto& [path, real] : paths) targets.insert(real);
+  for (const fs::path& real : targets) CHAMBER_CHECK(add(real, real));
+  for (const auto& [path, real] : paths) CHAMBER_CHECK(add(real, path));
   return {};
 }
 
@@ -179,12 +184,12 @@ Result<void> build_root(const IsolationOptions& options) {
   CHAMBER_CHECK(mount_at("tmpfs", new_root / "tmp", "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777"));
   CHAMBER_CHECK(build_etc(old_root, new_root));
   CHAMBER_CHECK(build_dev(new_root));
-  CHAMBER_CHECK(show(keep_visible, old_root, new_root));
   CHAMBER_CHECK(mount_at("proc", new_root / "proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC));
   CHAMBER_CHECK(make_folder(new_root / "cell/old-root"));
   if (syscall(SYS_pivot_root, "/new-root", "/new-root/cell/old-root") != 0)
     return refused(StartStep::kPivotRoot, errno, "pivot_root");
   if (chdir("/") != 0) return fail_errno(errno, "entering the new root");
+  CHAMBER_CHECK(show(keep_visible, "/cell/old-root" / old_root.relative_path()));
   if (umount2("/cell/old-root", MNT_DETACH) != 0) return fail_errno(errno, "letting the old root go");
   fs::remove("/cell/old-root");
   return {};

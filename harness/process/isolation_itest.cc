@@ -72,6 +72,31 @@ TEST(Isolation, ShowsSingleFilesOfAFolderThatIsTheCellsOwn) {
   EXPECT_TRUE(status->success()) << to_string(*status);
 }
 
+// Such as /opt/vault/current. The cell shares /var/tmp with the machine, and has its own /tmp.
+TEST(Isolation, FollowsAnAbsoluteLinkOnTheWay) {
+  if (const char* const link = getenv(kStem)) {
+    EXPECT_EQ(text_of(fs::path(link) / "bin/program"), "ours");
+    return;
+  }
+  for (std::string target : {"/var/tmp/chamber-isolation-XXXXXX", "/tmp/chamber-isolation-XXXXXX"}) {
+    ASSERT_NE(mkdtemp(target.data()), nullptr);
+    const fs::path link = "/var/tmp/" + fs::path(target).filename().string() + "-link";
+    fs::create_directory(target + "/bin");
+    write_text(target + "/bin/program", "ours");
+    fs::create_symlink(target, link);
+    setenv(kStem, link.c_str(), 1);
+    const auto inside = start_isolated(
+        {.arguments = {"--gtest_filter=*FollowsAnAbsoluteLink*"}, .inherited = {}, .keep_visible = {link / "bin"}});
+    unsetenv(kStem);
+    const auto status = inside ? inside->wait(Deadline::in(std::chrono::seconds(60))) : tl::unexpected(inside.error());
+    fs::remove(link);
+    fs::remove_all(target);
+    if (!inside && inside.error().message().find(link) == std::string::npos) CHAMBER_LACKS(inside.error().message());
+    ASSERT_TRUE(status) << status.error().message();
+    EXPECT_TRUE(status->success()) << target << ": " << to_string(*status);
+  }
+}
+
 TEST(Isolation, SaysWhatIsNotThere) {
   const std::string missing = "/tmp/chamber-isolation-missing/program";
   const auto inside = start_isolated({.arguments = {}, .inherited = {}, .keep_visible = {missing}});
