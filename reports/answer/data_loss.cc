@@ -168,7 +168,7 @@ LossAdvice loss_advice(const Report& report, const Symptom& loss) {
   const LossTriggers triggers = triggers_of(report, loss);
   // A built-in operator is recorded as a platform, but it follows the stack's settings.
   const std::string file = report.record.platform ? report.record.platform->file : "";
-  if (file.empty() || file == "the built-in " + report.plan.at("stack.postgres.manager")) {
+  if (file.empty() || file == RunRecord::Platform::file_of_built_in(report.plan.at("stack.postgres.manager"))) {
     LossAdvice advice = durability_advice(report.plan, triggers);
     if (!advice.cause.empty() && can_affect(advice.overrides.front(), subject_of_check(*loss.check))) return advice;
   }

@@ -77,7 +77,7 @@ std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<Nod
 }
 
 std::vector<RunRecord::ChangedDefault> changed_defaults_of_operator(const RunRecord& record, const PlanValues& plan) {
-  if (!record.platform || record.platform->file != "the built-in cloudnative-pg") return {};
+  if (!record.platform || record.platform->file != RunRecord::Platform::file_of_built_in("cloudnative-pg")) return {};
   std::vector<RunRecord::ChangedDefault> changed;
   if (plan.at("stack.postgres.parameters").find("max_connections") == std::string::npos)
     changed.push_back({"PostgreSQL", "max_connections", "800", "100", "refused logins after an outage"});

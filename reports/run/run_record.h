@@ -113,6 +113,9 @@ struct RunRecord {
     std::vector<Fact> remarks = {};  //
     double stretched = 1;            // how many times as long as written the scenario's times were
     std::string why_stretched = {};  // empty: they were not
+
+    // What `file` holds for an operator that chamber installs itself. Stored runs have this text.
+    [[nodiscard]] static std::string file_of_built_in(const std::string& name) { return "the built-in " + name; }
   };
 
   // A defect of a server that the scenario declares. known_defects.h compares it with the verdict.

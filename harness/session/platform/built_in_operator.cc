@@ -8,6 +8,7 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/locate.h"
 #include "harness/document/mistakes.h"
+#include "reports/run/run_record.h"
 
 namespace chamber {
 namespace {
@@ -55,7 +56,7 @@ std::optional<BuiltInOperator> BuiltInOperator::of(const Stack& stack) {
 
 kubernetes::PlatformFile BuiltInOperator::platform() const {
   kubernetes::PlatformFile made;
-  made.file = "the built-in " + choice_.value;
+  made.file = RunRecord::Platform::file_of_built_in(choice_.value);
   made.kubernetes_nodes = stack_.kubernetes_nodes;
   for (const auto& [name, instance] : stack_.instances) made.built_in.push_back(name);
   return made;
