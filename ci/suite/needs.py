@@ -90,6 +90,7 @@ def require_root(_: contextlib.ExitStack) -> None:
 ROOT = Need("Root", require_root, unmet="skipped")
 PACKAGES = commands("Packages", "ci/deps --tests")
 BUILD = commands("Build", "ci/build")
+PROGRAM = commands("Build of chamber", "ci/build bin/chamber")
 FUZZERS = commands("Build of the fuzzers", "ci/fuzz --build")
 SERVERS = commands("Servers", f"{CHAMBER} servers get", f"{CHAMBER} servers get pgbouncer redis renderer")
 CLUSTER = Need("Docker and the node image", start_docker_with_images, unmet="skipped")

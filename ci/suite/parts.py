@@ -96,6 +96,7 @@ WITH_BUILD = (PACKAGES, BUILD)
 WITH_SERVERS = (*WITH_BUILD, SERVERS)
 WITH_CLUSTER = (*WITH_SERVERS, CLUSTER)
 WITH_OPERATOR = (*WITH_SERVERS, OPERATOR, CLUSTER)
+FOR_SAMPLE = (PACKAGES, needs.PROGRAM, SERVERS)  # it runs no test program
 
 
 def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
@@ -151,7 +152,7 @@ def scenario_parts(substrate: str) -> Iterator[Part]:
 
 def sample_part(minutes: float, seed: int, substrates: tuple[str, ...]) -> Part:
     cases = tuple(case for case in catalogue.cases() if case.substrate in substrates and case.scenario not in NEED_DOWNLOADS)
-    return Part("sample", f"scenarios on {' and '.join(substrates)} for {minutes:g} minutes, with --seed {seed}", WITH_SERVERS,
+    return Part("sample", f"scenarios on {' and '.join(substrates)} for {minutes:g} minutes, with --seed {seed}", FOR_SAMPLE,
                 (Sample(cases, minutes, seed),), limit_minutes=math.inf)
 
 
