@@ -36,6 +36,20 @@ checks: [{outage: postgres.append, at_most: 3s}]
               testing::ContainsRegex("1 of 4 nodes unhealthy.*bytes of WAL behind"));
 }
 
+// Crash recovery takes both nodes to the start of the same WAL segment, so the diverged one can stream.
+TEST_F(UnhealthyNodesAtNight, AStandbyThatStreamsAnotherTimelineOfTheSameNumber) {
+  EXPECT_THAT(failure_of(R"(about: The second primary dies before the first one has returned.
+stack: {postgres: {nodes: 2, replication: asynchronous}, dcs: 1, loadbalancer: 1}
+load: [{workload: postgres.append, rate: 20/s, keys: 10, timeout: 2s}]
+faults:
+  - {at: 2s, do: kill, target: postgres.primary, for: 15s}
+  - {at: 2s, when: postgres.promoted, within: 12s, after: 2s, do: kill, target: postgres.event_node, for: 16s}
+duration: 38s
+checks: [{outage: postgres.append, at_most: 30s}]
+)"),
+              testing::HasSubstr("it has diverged and was not rewound: its timeline 2 began at"));
+}
+
 TEST_F(UnhealthyNodesAtNight, AVaultNodeThatMissedARekey) {
   EXPECT_THAT(failure_of(R"(about: A node that was away during a rekey can be unsealed afterwards.
 stack: {vault: 3}
