@@ -73,6 +73,9 @@ TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
   EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kConfirmed, 2, 5));
   EXPECT_EQ(fails_in({3, 7}).standing, Standing::kNotRepeated);
   EXPECT_EQ(summary().verdict, Judgement::kPass);
+  EXPECT_THAT(
+      summary_text(summary(), "chamber run", "out"),
+      testing::AllOf(testing::HasSubstr("1 candidate failed without repeating"), testing::HasSubstr("out/runs/")));
 }
 
 TEST_F(ExploreFinding, AnotherFailureConfirmsNothingButIsACandidate) {

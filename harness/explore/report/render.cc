@@ -21,7 +21,7 @@ void add_list(Facts& facts, const char* name, const std::vector<T>& list) {
 }
 
 const char* verdict_word(Judgement verdict) {
-  if (verdict == Judgement::kPass) return "NOTHING NEW";
+  if (verdict == Judgement::kPass) return "NO FINDING";
   return verdict == Judgement::kFail ? "FAIL" : "INCONCLUSIVE";
 }
 
@@ -120,8 +120,9 @@ std::string summary_text(const Summary& summary, const std::string& run, const s
   text += facts_text(facts_of(summary), "  ");
   for (const Finding& finding : summary.findings) {
     text += fmt::format("\n{} ({})\n", finding.name, standing_text(finding));
-    if (finding.is_dismissed()) continue;
+    if (finding.standing == Standing::kShortTimeouts) continue;
     Facts facts = facts_of(finding);
+    if (finding.is_dismissed()) facts.emplace_back("Its run", (directory / run_path(finding.shown_by)).string());
     if (const std::string file = scenario_path(finding); !file.empty())
       facts.emplace_back("Run it", run + " " + shell_word((directory / file).string()));
     text += facts_text(facts, "  ");

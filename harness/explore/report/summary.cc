@@ -90,6 +90,11 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
     doubt = fmt::format("{} of {} had no conclusive result.", summary.inconclusive, trials);
   }
   if (!doubt.empty()) return {Judgement::kInconclusive, doubt};
+  // A rare race looks like this.
+  if (const std::uint64_t rare = count(Standing::kNotRepeated); rare > 0) {
+    return {Judgement::kPass, fmt::format("No failure was confirmed in {}, but {} failed without repeating.", trials,
+                                          plural(rare, "candidate"))};
+  }
   return {Judgement::kPass, fmt::format("No new failure showed in {}. This is no proof that there is none.", trials)};
 }
 
