@@ -22,7 +22,8 @@ document::Shape<ComponentData> component_data_shape() {
           .optional("weight", &ListedFault::weight, weight, "")
           .optional("erases", &ListedFault::erases, document::flag(), "")
           .optional("needs", &ListedFault::needs, document::texts(), "")
-          .optional("variant", &ListedFault::variant, text, "");
+          .optional("variant", &ListedFault::variant, text, "")
+          .optional("not_in", &ListedFault::not_in, text, "");
   const document::Shape<Explanation> known =
       document::Object<Explanation>("a known behaviour")
           .required("about", &Explanation::about, text, "")

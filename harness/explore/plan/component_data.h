@@ -24,6 +24,7 @@ struct ListedFault {
   bool erases = false;                  // its target's data
   std::string variant = {};             // the only one in which it is safe
   std::vector<std::string> needs = {};  // other components
+  std::string not_in = {};              // a variant in which the server refuses it
 };
 
 // A known defect or a documented behaviour. Everything that it states must match.

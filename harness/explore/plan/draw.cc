@@ -50,7 +50,8 @@ const Move* Draw::any_move(const Trial& trial, const std::function<bool(const Mo
   const Move* chosen = nullptr;
   double sum = 0;
   for (const auto& [label, move] : space_.moves) {
-    if (!(move.variant.empty() || move.variant == trial.variant) || !fits(move)) continue;
+    const bool fits_variant = (move.variant.empty() || move.variant == trial.variant) && move.not_in != trial.variant;
+    if (!fits_variant || !fits(move)) continue;
     // Squared, because there are many more unlikely moves than likely ones.
     sum += move.weight * move.weight;
     if (random_.chance(move.weight * move.weight / sum)) chosen = &move;

@@ -149,6 +149,8 @@ Result<std::vector<Move>> moves_of(const Space& space, const std::string& compon
   for (const ListedFault& fault : faults_on(space, component, listed)) {
     const language::FaultSpec* const spec = language::standard_vocabulary().fault(fault.kind);
     if (spec == nullptr) return fail(ErrorKind::kHarness, "{}'s explore.yaml: no fault {}", component, fault.kind);
+    const bool needs_disk = spec->effects.occupies == "disk" || spec->effects.loses_unsynced_data;
+    if (needs_disk && !language::standard_vocabulary().component(component)->has_volume) continue;
     std::vector<Aim> aims{{fault.target}};
     if (spec->takes_target && fault.target.empty()) {
       aims = aims_at(component, member);

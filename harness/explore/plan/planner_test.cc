@@ -46,6 +46,15 @@ TEST(ExploreSpace, EveryListedVariantAndFaultFitsSomeStack) {
   }
 }
 
+TEST(ExploreSpace, HasDiskFaultsOnlyForComponentsWithData) {
+  std::set<std::string> with_disk;
+  const Space space = space_of({"postgres-switchover"});
+  for (const auto& [label, move] : space.moves) {
+    if (move.kind == "fill_disk" || move.kind == "lose_power") with_disk.insert(move.component);
+  }
+  EXPECT_THAT(with_disk, ElementsAre("dcs", "postgres"));
+}
+
 TEST(ExploreSpace, KeepsCurrentVersions) {
   const Space space = space_of({"postgres-switchover", "", {"stack.versions=current"}});
   EXPECT_EQ(std::ranges::count(space.variants, "quorum", &Variant::name), 1);
@@ -70,6 +79,17 @@ TEST(ExploreSpace, VariesAUsersSettingsOnlyOnRequest) {
   EXPECT_EQ(std::ranges::count(varied.variants, "strict", &Variant::name), 1);
   EXPECT_EQ(std::ranges::count(varied.variants, "failsafe", &Variant::name), 0);
   EXPECT_EQ(space_of({"shop"}).variants.size(), 1U);
+}
+
+TEST(ExplorePlanner, NeverSealsAStandbyThatUnsealsItself) {
+  Space space = space_of({"vault-leader-killed"});
+  std::erase_if(space.moves, [](const auto& one) { return one.second.kind != "vault.seal"; });
+  std::set<std::string> sealed;
+  for (const Record& record : searched(space, 3, always_passes)) {
+    if (record.trial.variant != "transit-seal") continue;
+    for (const Step& step : record.trial.faults) sealed.insert(space.move_of(step).target);
+  }
+  EXPECT_THAT(sealed, ElementsAre("vault.leader"));
 }
 
 TEST(ExploreScenario, KeepsItsTimesAndTheUsersText) {
