@@ -66,6 +66,8 @@ Duration role_returns(const Space& space, const Step& earlier, const Move& move)
   if (first.component != move.component) return {};
   const bool needs_spare = move.reach == Reach::kFollower ? member.nodes < 3 : !move.spec->moves_role.empty();
   if (needs_spare) return healed;
+  // chamber looks for a role as a client does, and this leader keeps it.
+  if (first.reach == Reach::kLeader && ends_at(first, language::kClients)) return earlier.at + earlier.length;
   // Until then it is unclear who leads.
   if (first.reach == Reach::kLeader || !first.spec->moves_role.empty())
     return earlier.at + (first.lasts() ? member.noticed() : kStartUp);

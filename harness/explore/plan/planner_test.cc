@@ -138,6 +138,7 @@ TEST(ExploreConflicts, RefusesFaultsThatExcludeEachOther) {
   EXPECT_FALSE(fits("kill vault.all", "pause vault.leader", 8s));
   EXPECT_FALSE(fits("kill vault.leader", "pause vault.leader", 3s));
   EXPECT_TRUE(fits("kill vault.leader", "pause vault.leader", 8s));
+  EXPECT_FALSE(fits("partition vault.leader to=clients", "kill vault.leader", 8s));
   EXPECT_FALSE(fits("kill vault.leader", "replace vault.standby.one", 60s));
   EXPECT_FALSE(space.moves.contains("replace vault.all") || space.moves.contains("wipe vault.leader"));
 }
