@@ -192,6 +192,7 @@ TEST_F(MatrixTest, AChangedScenarioIsNeitherResumedNorMerged) {
   fs::create_directories(scenario.parent_path());
   fs::create_directories(home / "matrix");
   fs::copy("matrix/environments.yaml", home / "matrix");
+  fs::create_directory_symlink(fs::absolute("fixtures"), home / "fixtures");
   std::ofstream(scenario)
       << "name: steady\nabout: a test\nstack: {vault: 1}\nload:\n  - {workload: vault.register, rate: "
          "10/s}\nduration: 20s\nchecks:\n  - {availability: vault.register, at_least: 99%}\n";
