@@ -128,6 +128,7 @@ std::string kind_of_reason(const std::string& reason) {
       {"for settings or parts that only the built-in servers have",
        {"that chamber sets up", "does not reconfigure", "only among built-in", "as its DCS", ", which your "}},
       {"for more nodes than yours", {"has too few nodes", "that survives the loss of a node"}},
+      {"with faults at log events, which run only on local", {"are not followed live"}},
       {"about upgrades, which `chamber change` tests", {"which has one version"}}};
   for (const auto& [kind, phrases] : kPhrases) {
     if (std::ranges::any_of(phrases, [&](const std::string& one) { return reason.find(one) != std::string::npos; }))
