@@ -8,4 +8,4 @@ faults:
 duration: 32s
 checks:
   - {roles_changed: postgres.primary}
-  - {outage: SERVICE.api, at_most: postgres.failover_budget}
+  - {outage: SERVICE.api, at_most: postgres.failover_budget, total: postgres.failover_budget}
