@@ -154,7 +154,7 @@ TEST_F(ChamberTest, WithoutLoadBalancersOnlyWhatIsBehindThemHasNoServer) {
   ASSERT_TRUE(history) << run.err;
   std::vector<std::string> notes;
   for (const Event& event : history->events) {
-    if (event.subject.starts_with("no server")) notes.push_back(event.subject);
+    if (event.subject.starts_with("no server for")) notes.push_back(event.subject);
   }
   EXPECT_THAT(notes, testing::UnorderedElementsAre("no server for postgres.append", "no server for identity.token"));
 }

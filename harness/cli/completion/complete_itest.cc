@@ -33,7 +33,8 @@ class CompletionTest : public ProgramTest {
 TEST_F(CompletionTest, InBash) {
   EXPECT_EQ(in_bash("chamber matrix pl", "pl"), "plan\n");
   EXPECT_EQ(in_bash("chamber up --on = k", "k"), "kind\n");
-  EXPECT_EQ(in_bash("chamber run vault-leader-kil", "vault-leader-kil"), "vault-leader-killed\n");
+  EXPECT_EQ(in_bash("chamber run vault-leader-isolated-i", "vault-leader-isolated-i"),
+            "vault-leader-isolated-inbound\n");
   EXPECT_EQ(in_bash("chamber down ''", ""), "\n") << "no cell is running";
 }
 
