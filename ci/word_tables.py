@@ -1,4 +1,4 @@
-"""Writes the words of the scenario language into the pages that list them, from the language's own schema.
+"""Writes the tables of harness/docs/tables from the JSON Schemas, the built-in matrices and the files of `chamber init`.
 
   python3 ci/word_tables.py     puts each table where a page has its marks,
                                 <!-- begin: ci/word_tables.py NAME --> and <!-- end -->
@@ -13,7 +13,7 @@ import typing
 Schema = dict[str, typing.Any]
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-SCHEMA = ROOT / "harness/schemas/scenario.json"
+SCHEMAS = ROOT / "harness/schemas"
 MARKED = re.compile(r"(<!-- begin: ci/word_tables\.py ([\w-]+) -->\n)(.*?)(<!-- end -->\n)", re.DOTALL)
 # What every entry of a list has: said once, in a table of its own.
 OF_ANY_LOAD = ("workload", "as", "rate", "up_to", "steps", "clients", "timeout")
@@ -21,6 +21,7 @@ OF_ANY_FAULT = ("at", "do", "target", "for", "as", "when", "until")
 # These belong to `when`. An action without that key may have a parameter of the same name.
 OF_WHEN = ("within", "after")
 OF_ANY_COMPONENT = ("nodes", "tolerates", "engine", "version")
+NOT_BUILT_IN_MATRICES = ("environments", "side-by-side")
 
 
 class Language:
@@ -166,13 +167,93 @@ def tables(schema: Schema) -> dict[str, str]:
     }
 
 
+def nested_keys(schema: Schema, path: str = "") -> typing.Iterator[tuple[str, Schema, bool]]:
+    """Every described key below a map or list: its path, its schema, and whether it is required."""
+    for name, entry in schema.get("properties", {}).items():
+        key = f"{path}.{name}" if path else name
+        if "description" in entry:
+            yield key, entry, name in schema.get("required", [])
+        yield from nested_keys(entry, key)
+    for form in (*schema.get("anyOf", []), *schema.get("oneOf", [])):
+        yield from nested_keys(form, path)
+    for part, step in (("items", "[]"), ("additionalProperties", ".NAME")):
+        if isinstance(schema.get(part), dict):
+            yield from nested_keys(schema[part], path + step)
+
+
+def file_keys(schema: Schema, without: typing.Collection[str] = ()) -> str:
+    """The keys of a file, except those below `without`. Keys that differ only in their first part share a row."""
+    of: dict[tuple[str, str, str], list[str]] = {}
+    for key, entry, required in nested_keys(schema):
+        if key.startswith(tuple(f"{parent}[]" for parent in without)):
+            continue
+        choices = [f"`{choice['const']}`: {choice['description']}" for choice in entry.get("oneOf", []) if "const" in choice]
+        has_default = entry.get("default") not in (None, "", []) and not isinstance(entry["default"], dict)
+        default = "required" if required else f"`{default_of(entry)}`" if has_default else ""
+        of.setdefault((key.partition(".")[2], " ".join([entry["description"], *choices]), default), []).append(f"`{key}`")
+    return table(["Key", "Meaning", "Default"], ([", ".join(names), text, default] for (_, text, default), names in of.items()))
+
+
+def forms(head: str, entries: dict[str, Schema], named_by: str | None = None) -> str:
+    """The forms of a list's entries, each with its keys, and then the meaning of those keys."""
+    rows = []
+    of: dict[tuple[str, str], list[str]] = {}
+    for name, entry in entries.items():
+        own = [(key, schema, required) for key, schema, required in nested_keys(entry) if key != (named_by or name)]
+        rows.append([f"`{name}`", entry["properties"][named_by or name]["description"],
+                     ", ".join(f"**`{key}`**" if required else f"`{key}`" for key, _, required in own)])
+        for key, schema, _ in own:
+            of.setdefault((key, schema["description"]), []).append(f"`{name}`")
+    return table([head, "Meaning", "Keys"], rows) + "\n" + table(
+        ["Key", "Applies to", "Meaning"],
+        ([f"`{key}`", "all" if len(names) == len(entries) else ", ".join(names), text] for (key, text), names in of.items()))
+
+
+def alternatives(entries: Schema) -> list[Schema]:
+    found: list[Schema] = entries["items"].get("oneOf") or entries["items"]["anyOf"]
+    return found
+
+
+def read_schema(name: str) -> Schema:
+    schema: Schema = json.loads((SCHEMAS / f"{name}.json").read_text(encoding="utf-8"))
+    return schema
+
+
+def file_tables() -> dict[str, str]:
+    gate, platform, service = read_schema("gate"), read_schema("platform"), read_schema("service")
+    rules = {entry["properties"]["rule"]["const"]: entry for entry in alternatives(gate["properties"]["rules"])}
+    sources = {entry["required"][0]: entry for entry in alternatives(platform["properties"]["source"])}
+    return {
+        "matrix-keys": file_keys(read_schema("matrix")),
+        "environment-keys": file_keys(read_schema("environments")),
+        "gate-keys": file_keys(gate, without=["rules"]),
+        "gate-rules": forms("Rule", rules, named_by="rule"),
+        "platform-keys": file_keys(platform, without=["source"]),
+        "platform-sources": forms("Source", sources),
+        "attach-keys": file_keys(read_schema("attach")),
+        "service-keys": file_keys(service),
+        "request-keys": file_keys(service["$defs"]["request"]),
+    }
+
+
+def matrix_tables() -> dict[str, str]:
+    abouts = {path.stem: re.findall(r"^about: (.+)$", path.read_text(encoding="utf-8"), re.MULTILINE)
+              for path in sorted((ROOT / "matrix").glob("*.yaml")) if path.stem not in NOT_BUILT_IN_MATRICES}
+    nightly = (ROOT / "ci/init/matrix/nightly.yaml").read_text(encoding="utf-8")
+    excluded = re.findall(r'^  - \{scenario: (\S+), because: "?(.+?)"?\}$', nightly, re.MULTILINE)
+    return {
+        "matrices": table(["Matrix", "Contents"], ([f"`{name}`", about] for name, (about,) in abouts.items())),
+        "init-exclusions": table(["Scenarios", "Reason"], ([f"`{pattern}`", reason] for pattern, reason in excluded)),
+    }
+
+
 def with_tables(page: str, known: dict[str, str]) -> str:
     """The page as it should be; KeyError for a table that there is none of."""
     return MARKED.sub(lambda found: found[1] + known[found[2]] + found[4], page)
 
 
 def known_tables() -> dict[str, str]:
-    return tables(json.loads(SCHEMA.read_text(encoding="utf-8")))
+    return tables(read_schema("scenario")) | file_tables() | matrix_tables()
 
 
 def main() -> None:
