@@ -1,4 +1,4 @@
-"""Counts the words of the documentation, as `wc -w` does: python3 ci/count_words.py
+"""Counts the words of the documentation, as `wc -w` does: python3 ci/docs/count_words.py
 
 Generated tables are counted apart from written text, and the pages for users apart from those for contributors."""
 
