@@ -38,7 +38,8 @@ jobs:
           URL: ${{ secrets.CHAMBER_GIT_URL || vars.CHAMBER_GIT_URL }}
         run: |
           if [ -z "$URL" ]; then
-            echo "::error::Set the repository variable CHAMBER_GIT_URL to chamber's git address."
+            echo "::error::Set CHAMBER_GIT_URL to chamber's git address: a repository variable, or for a private address" \
+              "both an Actions secret and a Dependabot secret, because Dependabot's pull requests get only the latter."
             exit 1
           fi
           git init --quiet "$RUNNER_TEMP/chamber-source"
