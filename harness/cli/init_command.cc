@@ -56,11 +56,11 @@ Result<void> write_new(const fs::path& name, const std::string& text) {
 }
 
 // A first line that names a schema names it as it is seen from the new place.
-Result<void> copy_new(const fs::path& from, const fs::path& to) {
+Result<void> copy_new(const fs::path& from, const fs::path& to, const fs::path& project) {
   std::string text = CHAMBER_TRY(document::read_text(from));
   if (text.starts_with(kSchemaComment)) {
     const std::size_t end = text.find('\n') + 1;
-    text.replace(0, end, schema_line(to, fs::path(text.substr(0, end - 1)).filename()));
+    text.replace(0, end, CHAMBER_TRY(schema_line(to, fs::path(text.substr(0, end - 1)).filename(), project)));
   }
   return write_new(to, text);
 }
@@ -108,7 +108,7 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   }
   fs::remove(file, error);
   say("\n");
-  CHAMBER_CHECK(write_new(file, schema_line(file, "platform.json") + text));
+  CHAMBER_CHECK(write_new(file, CHAMBER_TRY(schema_line(file, "platform.json", folder)) + text));
   say(fmt::format("Next: chamber doctor --on {} --no-cluster\n", shown(file)));
   return {};
 }
@@ -132,7 +132,8 @@ Result<void> init_service(const std::string& name, const fs::path& ready, const 
     return std::regex_replace(std::regex_replace(text, std::regex("SERVICE[.]api"), workload), std::regex("SERVICE"),
                               name);
   };
-  CHAMBER_CHECK(write_new(file, schema_line(file, "service.json") + CHAMBER_TRY(text_for_it("service"))));
+  CHAMBER_CHECK(
+      write_new(file, CHAMBER_TRY(schema_line(file, "service.json", folder)) + CHAMBER_TRY(text_for_it("service"))));
   std::string next = fmt::format("Next: edit {}, then\n  chamber doctor {}\n", shown(file), name);
   for (const char* const trouble : {"failover", "silent-host", "stalled-commits", "lagging-standby"}) {
     const std::string scenario = fmt::format("{}-survives-{}", name, trouble);
@@ -154,10 +155,10 @@ Result<void> init(const InitOptions& options) {
   if ((!options.from.empty() || !options.service.empty()) && options.ci.empty()) return {};
   for (const char* const file : {"scenarios/ours/our-vault-fails-over.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
-    CHAMBER_CHECK(copy_new(ready / file, folder / file));
+    CHAMBER_CHECK(copy_new(ready / file, folder / file, folder));
   }
   if (options.ci == "github") {
-    CHAMBER_CHECK(copy_new(ready / "github.yml", fs::current_path() / ".github/workflows/chamber.yml"));
+    CHAMBER_CHECK(copy_new(ready / "github.yml", fs::current_path() / ".github/workflows/chamber.yml", folder));
   }
   if (options.ci == "gitlab") {
     say("\nFor .gitlab-ci.yml:\n\n" + CHAMBER_TRY(document::read_text(ready / "gitlab.yml")));

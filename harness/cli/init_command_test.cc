@@ -75,8 +75,10 @@ TEST_F(Repository, BeginsWithWhatRunsAtOnce) {
   EXPECT_EQ(begun.out,
             ".chamber/scenarios/ours/our-vault-fails-over.yaml\n.chamber/matrix/quick.yaml\n"
             ".chamber/matrix/nightly.yaml\n.chamber/matrix/release.yaml\n.chamber/platform.yaml\n.chamber/gate.yaml\n");
-  EXPECT_THAT(text_of(".chamber/gate.yaml"),
-              HasSubstr("$schema=" + (home_ / "harness/schemas/gate.json").string() + "\n"));
+  // A colleague's checkout of the team's repository is elsewhere, and so is their chamber.
+  EXPECT_THAT(text_of(".chamber/gate.yaml"), HasSubstr("$schema=.schemas/gate.json\n"));
+  EXPECT_THAT(text_of(".chamber/matrix/quick.yaml"), HasSubstr("$schema=../.schemas/matrix.json\n"));
+  EXPECT_EQ(text_of(".chamber/.schemas/matrix.json"), text_of(home_ / "harness/schemas/matrix.json"));
   const Ended described = describe("ours/our-vault-fails-over");
   EXPECT_EQ(described.code, 0) << described.err;
   EXPECT_THAT(described.out, HasSubstr((root_ / ".chamber/scenarios/ours/our-vault-fails-over.yaml").string()));

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "harness/base/home.h"
+#include "harness/base/whole_file.h"
 #include "harness/cli/commands.h"
 #include "harness/document/parse.h"
 #include "harness/document/yaml_name.h"
@@ -20,6 +21,8 @@ namespace chamber {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr const char* kSchemaCopies = ".schemas";
 
 // A checkout's scenarios are there to be added to; those of a package are not, even for who may write there.
 bool can_be_added_to(const fs::path& data) {
@@ -44,8 +47,8 @@ Result<fs::path> place_of(const std::string& name, const language::Catalogue& ca
 }
 
 // The text of the other scenario under the new name; where it has no name it is called by its file.
-std::string renamed(const std::string& text, const fs::path& file) {
-  std::string fresh = schema_line(file, "scenario.json");
+Result<std::string> renamed(const std::string& text, const fs::path& file) {
+  std::string fresh = CHAMBER_TRY(schema_line(file, "scenario.json", CHAMBER_TRY(language::own_project())));
   bool named = false;
   for (std::size_t begin = 0; begin < text.size();) {
     const std::size_t end = std::min(text.find('\n', begin), text.size());
@@ -66,7 +69,7 @@ Result<int> start_scenario(const std::string& name, const std::string& from) {
   std::error_code error;
   if (fs::exists(file, error))
     return fail(ErrorKind::kInput, "{} is there already; choose another name", file.string());
-  const std::string text = renamed(CHAMBER_TRY(document::read_text(other)), file);
+  const std::string text = CHAMBER_TRY(renamed(CHAMBER_TRY(document::read_text(other)), file));
   fs::create_directories(fs::absolute(file).parent_path(), error);
   if (error) return fail(ErrorKind::kInput, "making {}: {}", file.parent_path().string(), error.message());
   std::ofstream(file) << text;
@@ -82,13 +85,24 @@ Result<int> start_scenario(const std::string& name, const std::string& from) {
 
 }  // namespace
 
-std::string schema_line(const fs::path& file, const std::string& schema) {
-  const fs::path data = fs::absolute(home_folder()).lexically_normal();
+Result<std::string> schema_line(const fs::path& file, const std::string& schema, const fs::path& project) {
   const fs::path folder = fs::absolute(file).parent_path().lexically_normal();
-  const fs::path relative = folder.lexically_relative(data);
-  const bool inside = !relative.empty() && *relative.begin() != "..";
-  const fs::path full = data / "harness/schemas" / schema;
-  return kSchemaComment + (inside ? full.lexically_relative(folder) : full).string() + "\n";
+  const auto is_in = [&](const fs::path& directory) {
+    const fs::path relative = folder.lexically_relative(fs::absolute(directory).lexically_normal());
+    return !relative.empty() && *relative.begin() != "..";
+  };
+  const auto line = [](const fs::path& path) { return kSchemaComment + path.string() + "\n"; };
+  const fs::path ours = (fs::absolute(home_folder()) / "harness/schemas" / schema).lexically_normal();
+  if (project.empty() || !is_in(project)) return line(is_in(home_folder()) ? ours.lexically_relative(folder) : ours);
+  const fs::path copy = (fs::absolute(project) / kSchemaCopies / schema).lexically_normal();
+  const std::string text = CHAMBER_TRY(document::read_text(ours));
+  if (document::read_text(copy).value_or("") != text) {
+    std::error_code error;
+    fs::create_directories(copy.parent_path(), error);
+    if (error) return fail(ErrorKind::kInput, "making {}: {}", copy.parent_path().string(), error.message());
+    CHAMBER_CHECK(write_whole(copy, text, {.mode = 0644}));
+  }
+  return line(copy.lexically_relative(folder));
 }
 
 int new_command(const std::string& name, const std::string& from) {

@@ -4,13 +4,17 @@
 #include <filesystem>
 #include <string>
 
+#include "harness/base/result.h"
+
 namespace chamber {
 
 // How a file of ours names the schema by which an editor completes it and marks mistakes.
 inline constexpr const char* kSchemaComment = "# yaml-language-server: $schema=";
 
-// That line for `file`: the path of harness/schemas/<schema> as it is seen from there, the full one outside of our
-// data.
-[[nodiscard]] std::string schema_line(const std::filesystem::path& file, const std::string& schema);
+// That line for `file`. A file in `project` is committed and opened on other machines, so its line names a copy of the
+// schema in the project, which this writes or updates. A file in our own data names harness/schemas/<schema> by a
+// relative path, and any other file by the absolute one.
+[[nodiscard]] Result<std::string> schema_line(const std::filesystem::path& file, const std::string& schema,
+                                              const std::filesystem::path& project);
 
 }  // namespace chamber
