@@ -50,6 +50,10 @@ void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std:
   }
 }
 
+Result<language::ResolvedStack> stack_as_written(const language::Catalogue& catalogue, const std::string& scenario) {
+  return language::stack_of(CHAMBER_TRY(catalogue.request(scenario)), language::standard_vocabulary());
+}
+
 }  // namespace
 
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
@@ -89,12 +93,14 @@ Result<std::function<std::string(const language::Plan&)>> real_server_check(cons
         servers::is_given(entry, surroundings) || servers::locate(known, entry.name, surroundings).has_value();
   }
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  return std::function([is_here, catalogue](const language::Plan& plan) -> std::string {
+  // A matrix asks about each scenario once for every environment and configuration.
+  const auto stacks = std::make_shared<std::map<std::string, Result<language::ResolvedStack>>>();
+  return std::function([is_here, catalogue, stacks](const language::Plan& plan) -> std::string {
     // A team's own scenario stays, so that the gate misses it. So does one whose environment asks for the server.
     if (!language::is_from_catalogue(plan.name.source)) return "";
-    const auto request = catalogue.request(plan.name.source.file());
-    if (!request) return request.error().message();
-    const auto written = language::stack_of(*request, language::standard_vocabulary());
+    const std::string file = plan.name.source.file();
+    if (!stacks->contains(file)) stacks->emplace(file, stack_as_written(catalogue, file));
+    const Result<language::ResolvedStack>& written = stacks->at(file);
     if (!written) return written.error().message();
     for (const auto& [server, is_installed] : is_here) {
       const auto runs_it = [&server = server](const language::ResolvedComponent& one) { return *one.engine == server; };
