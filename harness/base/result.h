@@ -96,7 +96,7 @@ tl::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> f
   __extension__({                                       \
     auto result = (expression);                         \
     if (!result) return tl::unexpected(result.error()); \
-    std::move(result).value();                          \
+    *std::move(result);                                 \
   })
 // It copies, because a reference could point into a temporary of the expression.
 #define CHAMBER_CHECK_(result, expression)                                                \

@@ -117,8 +117,9 @@ doc::Shape<CheckResult> result_shape() {
                 "The number of operations checked.")
       .required("took_ns", &CheckResult::took, nanoseconds(), "")
       .optional("budget", &CheckResult::budget, budget_shape(), "");
-  doc::add_derived<CheckResult, std::string>(result, "kind", doc::any_text(), &CheckResult::kind, "", false);
-  doc::add_derived<CheckResult, std::string>(result, "subject", doc::any_text(), &CheckResult::subject,
+  doc::add_derived<CheckResult, std::string>(result, "kind", doc::any_text(), std::mem_fn(&CheckResult::kind), "",
+                                             false);
+  doc::add_derived<CheckResult, std::string>(result, "subject", doc::any_text(), std::mem_fn(&CheckResult::subject),
                                              "The workload, role or action; may be empty.", false);
   add_unless_empty(result, "drawing", &CheckResult::drawing, doc::many(bar_shape()),
                    "A violation, as operations over time.");

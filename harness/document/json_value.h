@@ -85,7 +85,7 @@ void add_nullable(Object<T>& object, std::string key, std::optional<M> T::*membe
 
 // What follows from the rest and is written for readers. `is_required`: in a file that is read, too.
 template <typename T, typename M>
-void add_derived(Object<T>& object, std::string key, const Shape<M>& shape, std::function<M(const T&)> derive,
+void add_derived(Object<T>& object, std::string key, const Shape<M>& shape, Callable<M(const T&)> derive,
                  std::string doc, bool is_required = true) {
   const auto set = [shape](T&, const Node& node, Mistakes& mistakes) { return shape.read(node, mistakes).has_value(); };
   object.field(std::move(key), std::move(doc), is_required, shape.schema(), set,

@@ -6,6 +6,17 @@
 
 namespace chamber::document {
 
+Fields::Fields(std::string what, std::string doc) : what_(std::move(what)), doc_(std::move(doc)) {}
+Fields::Fields(const Fields& other) = default;
+Fields::Fields(Fields&& other) noexcept = default;
+Fields& Fields::operator=(const Fields& other) = default;
+Fields& Fields::operator=(Fields&& other) noexcept = default;
+Fields::~Fields() = default;
+
+void Fields::add_rule(Rule rule) {
+  rules_.push_back(std::move(rule));
+}
+
 void Fields::add(std::string key, std::string doc, bool is_required, Json schema, Set set, Get get) {
   if (!doc.empty()) schema["description"] = doc;
   fields_.push_back({std::move(key), std::move(doc), is_required, std::move(schema), std::move(set), std::move(get)});
@@ -42,7 +53,10 @@ bool Fields::read(void* object, const Node& node, Mistakes& mistakes) const {
                  fmt::format("{} needs at least one of the keys {}", what_, fmt::join(alternatives_, ", ")));
     good = false;
   }
-  return good && all_known;
+  if (!good || !all_known) return false;
+  const std::size_t before = mistakes.count();
+  for (const Rule& rule : rules_) rule(object, node, mistakes);
+  return mistakes.count() == before;
 }
 
 Json Fields::write(const void* object) const {

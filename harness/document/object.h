@@ -64,12 +64,19 @@ void add_default(Json& schema, std::optional<Json> value);
 // The keys of a map, as far as they don't depend on the type that it is read into: compiled once.
 class Fields {
  public:
-  using Set = std::function<bool(void* object, const Node&, Mistakes&)>;
-  using Get = std::function<std::optional<Json>(const void* object)>;
+  using Set = Callable<bool(void* object, const Node&, Mistakes&)>;
+  using Get = Callable<std::optional<Json>(const void* object)>;
+  using Rule = Callable<void(const void* object, const Node&, Mistakes&)>;
 
-  Fields(std::string what, std::string doc) : what_(std::move(what)), doc_(std::move(doc)) {}
+  Fields(std::string what, std::string doc);
+  Fields(const Fields& other);
+  Fields(Fields&& other) noexcept;
+  Fields& operator=(const Fields& other);
+  Fields& operator=(Fields&& other) noexcept;
+  ~Fields();
 
   void add(std::string key, std::string doc, bool is_required, Json schema, Set set, Get get);
+  void add_rule(Rule rule);
   void at_least_one_of(std::vector<std::string> keys) { alternatives_ = std::move(keys); }
 
   [[nodiscard]] const std::string& what() const { return what_; }
@@ -91,15 +98,16 @@ class Fields {
   std::string what_;
   std::string doc_;
   std::vector<Field> fields_;
+  std::vector<Rule> rules_;
   std::vector<std::string> alternatives_;  // at least one of these; none asked for when empty
 };
 
 template <typename T>
 class Object {
  public:
-  using Rule = std::function<void(const T&, const Node&, Mistakes&)>;
-  using Set = std::function<bool(T&, const Node&, Mistakes&)>;
-  using Get = std::function<std::optional<Json>(const T&)>;
+  using Rule = Callable<void(const T&, const Node&, Mistakes&)>;
+  using Set = Callable<bool(T&, const Node&, Mistakes&)>;
+  using Get = Callable<std::optional<Json>(const T&)>;
 
   // `what` with its article: "a load entry". Reading begins with `initial`, whose members are the defaults.
   explicit Object(std::string what, std::string doc = {}, T initial = {})
@@ -131,7 +139,9 @@ class Object {
   }
   // What must hold for the whole; run when every field could be read.
   Object& rule(Rule rule) {
-    rules_.push_back(std::move(rule));
+    fields_.add_rule([rule = std::move(rule)](const void* object, const Node& node, Mistakes& mistakes) {
+      rule(*static_cast<const T*>(object), node, mistakes);
+    });
     return *this;
   }
 
@@ -161,15 +171,11 @@ class Object {
   [[nodiscard]] std::optional<T> read(const Node& node, Mistakes& mistakes) const {
     T value = initial_;
     if (!fields_.read(&value, node, mistakes)) return std::nullopt;
-    const std::size_t before = mistakes.count();
-    for (const Rule& rule : rules_) rule(value, node, mistakes);
-    if (mistakes.count() != before) return std::nullopt;
     return value;
   }
 
   Fields fields_;
   T initial_;
-  std::vector<Rule> rules_;
 };
 
 // One of several kinds of map.
@@ -183,12 +189,12 @@ struct Case {
 // exactly() in scalars.h). `name_of` gives the case of a value that is to be written.
 template <typename T>
 [[nodiscard]] Shape<T> case_by_value(std::string what, std::string key, std::vector<Case<T>> cases,
-                                     std::function<std::string(const T&)> name_of);
+                                     Callable<std::string(const T&)> name_of);
 
 // The key itself names the case: {linearizable: vault.register}. A map may hold one such key.
 template <typename T>
 [[nodiscard]] Shape<T> case_by_key(std::string what, std::vector<Case<T>> cases,
-                                   std::function<std::string(const T&)> name_of);
+                                   Callable<std::string(const T&)> name_of);
 
 namespace internal {
 
@@ -208,8 +214,8 @@ std::vector<std::string> case_names(const std::vector<Case<T>>& cases) {
                                         const std::vector<std::string>& names, Mistakes& mistakes);
 
 template <typename T>
-Shape<T> by_case(std::string what, std::vector<Case<T>> cases, std::function<std::string(const T&)> name_of,
-                 std::function<std::string(const Node&, Mistakes&)> case_of) {
+Shape<T> by_case(std::string what, std::vector<Case<T>> cases, Callable<std::string(const T&)> name_of,
+                 Callable<std::string(const Node&, Mistakes&)> case_of) {
   std::vector<Json> schemas;
   for (const Case<T>& one : cases) schemas.push_back(one.shape.schema());
   const auto shape_of = [cases = std::move(cases)](const std::string& name) -> const Shape<T>* {
@@ -234,7 +240,7 @@ Shape<T> by_case(std::string what, std::vector<Case<T>> cases, std::function<std
 
 template <typename T>
 Shape<T> case_by_value(std::string what, std::string key, std::vector<Case<T>> cases,
-                       std::function<std::string(const T&)> name_of) {
+                       Callable<std::string(const T&)> name_of) {
   const auto case_of = [what, key, names = internal::case_names(cases)](const Node& node, Mistakes& mistakes) {
     return internal::case_from_value(node, what, key, names, mistakes);
   };
@@ -242,7 +248,7 @@ Shape<T> case_by_value(std::string what, std::string key, std::vector<Case<T>> c
 }
 
 template <typename T>
-Shape<T> case_by_key(std::string what, std::vector<Case<T>> cases, std::function<std::string(const T&)> name_of) {
+Shape<T> case_by_key(std::string what, std::vector<Case<T>> cases, Callable<std::string(const T&)> name_of) {
   const auto case_of = [what, names = internal::case_names(cases)](const Node& node, Mistakes& mistakes) {
     return internal::case_from_key(node, what, names, mistakes);
   };

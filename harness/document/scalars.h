@@ -13,7 +13,7 @@ namespace chamber::document {
 
 // A shape of one scalar from a function that reads its text.
 template <typename T>
-[[nodiscard]] Shape<T> scalar(std::string what, Json schema, std::function<Parsed<T>(const Node&)> parse,
+[[nodiscard]] Shape<T> scalar(std::string what, Json schema, Callable<Parsed<T>(const Node&)> parse,
                               typename Shape<T>::Write write) {
   const auto read = [what, parse](const Node& node, Mistakes& mistakes) -> std::optional<T> {
     if (node.kind != Node::Kind::kScalar) {

@@ -28,6 +28,11 @@ void hoist(Json& schema, Json& definitions) {
 
 }  // namespace
 
+SharedObject share_description(std::string what, Json schema) {
+  return {new ShapeDescription{std::move(what), std::move(schema)},
+          [](const void* object) { delete static_cast<const ShapeDescription*>(object); }};
+}
+
 void add_unexpected(const Node& node, std::string_view expected, Mistakes& mistakes) {
   mistakes.add(node.source, fmt::format("expected {}, found {}", expected, describe(node)));
 }

@@ -15,7 +15,6 @@
 #include <fmt/format.h>
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -24,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/document/callable.h"
 #include "harness/document/mistakes.h"
 #include "harness/document/node.h"
 
@@ -32,33 +32,39 @@ namespace chamber::document {
 // Keys in the order in which they were put: schemas and plans are read by people.
 using Json = nlohmann::ordered_json;
 
+struct ShapeDescription {
+  std::string what;
+  Json schema;
+};
+
+[[nodiscard]] SharedObject share_description(std::string what, Json schema);
+
 template <typename T>
 class Shape {
  public:
   // The value, or nullopt after adding at least one mistake.
-  using Read = std::function<std::optional<T>(const Node&, Mistakes&)>;
-  using Write = std::function<Json(const T&)>;
+  using Read = Callable<std::optional<T>(const Node&, Mistakes&)>;
+  using Write = Callable<Json(const T&)>;
 
   // `what` with its article, for messages: "a duration".
   Shape(std::string what, Json schema, Read read, Write write)
-      : parts_(std::make_shared<const Parts>(
-            Parts{std::move(what), std::move(schema), std::move(read), std::move(write)})) {}
+      : description_(share_description(std::move(what), std::move(schema))),
+        read_(std::move(read)),
+        write_(std::move(write)) {}
 
-  [[nodiscard]] const std::string& what() const { return parts_->what; }
-  [[nodiscard]] const Json& schema() const { return parts_->schema; }
-  [[nodiscard]] std::optional<T> read(const Node& node, Mistakes& mistakes) const {
-    return parts_->read(node, mistakes);
-  }
-  [[nodiscard]] Json write(const T& value) const { return parts_->write(value); }
+  [[nodiscard]] const std::string& what() const { return description().what; }
+  [[nodiscard]] const Json& schema() const { return description().schema; }
+  [[nodiscard]] std::optional<T> read(const Node& node, Mistakes& mistakes) const { return read_(node, mistakes); }
+  [[nodiscard]] Json write(const T& value) const { return write_(value); }
 
  private:
-  struct Parts {
-    std::string what;
-    Json schema;
-    Read read;
-    Write write;
-  };
-  std::shared_ptr<const Parts> parts_;
+  [[nodiscard]] const ShapeDescription& description() const {
+    return *static_cast<const ShapeDescription*>(description_.get());
+  }
+
+  SharedObject description_;
+  Read read_;
+  Write write_;
 };
 
 // "expected a duration, found a list", at the node.
@@ -145,7 +151,7 @@ template <typename T>
 
 // Another type in place of T, where nothing can go wrong in between.
 template <typename To, typename T>
-[[nodiscard]] Shape<To> mapped(Shape<T> shape, std::function<To(T)> there, std::function<T(const To&)> back) {
+[[nodiscard]] Shape<To> mapped(Shape<T> shape, Callable<To(T)> there, Callable<T(const To&)> back) {
   const auto read = [shape, there](const Node& node, Mistakes& mistakes) -> std::optional<To> {
     std::optional<T> value = shape.read(node, mistakes);
     if (!value) return std::nullopt;
