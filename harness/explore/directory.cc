@@ -8,6 +8,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "harness/process/output_directory.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/plan_run.h"
 
@@ -44,6 +45,11 @@ Result<std::vector<fs::path>> entries_of(const fs::path& directory) {
   return entries;
 }
 
+bool holds_search(const fs::path& directory) {
+  std::error_code problem;
+  return fs::is_regular_file(directory / kSearchFile, problem);
+}
+
 }  // namespace
 
 std::string run_path(int number) {
@@ -54,9 +60,8 @@ Result<Directory> Directory::open(const Request& request) {
   Directory directory;
   directory.path_ = fs::absolute(request.path).lexically_normal();
   const std::string name = request.path.string();
+  CHAMBER_CHECK(create_private_output_directory(directory.path_, holds_search));
   std::error_code problem;
-  if (fs::create_directories(directory.path_, problem)) fs::permissions(directory.path_, fs::perms::owner_all, problem);
-  if (problem) return fail(ErrorKind::kInput, "cannot create {}: {}", name, problem.message());
   directory.lock_ = Fd(::open(directory.path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!directory.lock_.valid()) return fail_errno(errno, "opening {}", name);
   if (flock(directory.lock_.get(), LOCK_EX | LOCK_NB) != 0)
@@ -71,8 +76,6 @@ Result<Directory> Directory::open(const Request& request) {
 }
 
 Result<void> Directory::begin(const Request& request) {
-  if (!CHAMBER_TRY(entries_of(path_)).empty())
-    return fail(ErrorKind::kInput, "{} is not empty; use a new directory for --out", request.path.string());
   seed_ = request.seed.value_or(draw_seed());
   return write_whole(path_ / kSearchFile, search_file_shape().write({request.digest, seed_}).dump(2) + "\n");
 }

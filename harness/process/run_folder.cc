@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/process/ledger.h"
+#include "harness/process/output_directory.h"
 
 namespace chamber {
 namespace {
@@ -56,14 +57,8 @@ Result<std::vector<std::string>> remove_made(const fs::path& folder, const Ledge
 }  // namespace
 
 Result<RunFolder> RunFolder::create(const fs::path& path) {
+  CHAMBER_CHECK(create_private_output_directory(path));
   std::error_code problem;
-  if (fs::exists(path) && !fs::is_empty(path, problem)) {
-    return fail(ErrorKind::kInput, "the run directory {} exists and is not empty; name another, or remove it",
-                path.string());
-  }
-  fs::create_directories(path, problem);
-  if (problem) return fail(ErrorKind::kHarness, "creating the run directory {}: {}", path.string(), problem.message());
-  if (chmod(path.c_str(), 0700) != 0) return fail_errno(errno, "closing {} to others", path.string());
   // Absolute: the path is used from processes with other working directories.
   const fs::path absolute = fs::canonical(path, problem);
   if (problem) return fail(ErrorKind::kHarness, "the run directory {}: {}", path.string(), problem.message());

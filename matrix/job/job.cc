@@ -13,6 +13,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/document/quantity.h"
 #include "harness/document/timestamp.h"
+#include "harness/process/output_directory.h"
 #include "matrix/job/project_files.h"
 #include "matrix/job/shard_link.h"
 #include "matrix/job/shard_pod.h"
@@ -41,13 +42,7 @@ Result<ShardInput> prepare_input(const Plan& plan, const JobOptions& options) {
   for (const std::string& path : CHAMBER_TRY(project_files(options.project, options.folder))) {
     input[".chamber/" + path] = options.project / path;
   }
-  std::error_code problem;
-  fs::create_directories(options.folder, problem);
-  if (problem) return fail(ErrorKind::kInput, "creating {}: {}", options.folder.string(), problem.message());
-  if (!fs::is_empty(options.folder, problem)) {
-    return fail(ErrorKind::kInput, "{} is not empty; name another directory with --out", options.folder.string());
-  }
-  if (chmod(options.folder.c_str(), 0700) != 0) return fail_errno(errno, "restricting {}", options.folder.string());
+  CHAMBER_CHECK(create_private_output_directory(options.folder));
   CHAMBER_CHECK(write_whole(input["plan.json"], to_json(plan).dump(1)));
   return input;
 }

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/document/special_file.h"
+#include "harness/process/output_directory.h"
 
 namespace chamber::matrix {
 namespace {
@@ -36,19 +36,28 @@ Result<void> check_head(const nlohmann::json& line, const JournalHead& head, con
 
 }  // namespace
 
-Result<Journal> Journal::open(const fs::path& folder, const JournalHead& head, bool resume) {
+// A runner that was killed before it had written the journal's first line left nothing else but its lock.
+bool holds_journal(const fs::path& folder) {
   std::error_code problem;
-  fs::create_directories(folder, problem);
-  if (problem) return fail(ErrorKind::kHarness, "creating {}: {}", folder.string(), problem.message());
-  if (chmod(folder.c_str(), 0700) != 0) return fail_errno(errno, "restricting the permissions of {}", folder.string());
+  std::string line;
+  if (fs::is_regular_file(folder / kJournal, problem)) std::getline(std::ifstream(folder / kJournal), line);
+  const nlohmann::json head = nlohmann::json::parse(line, nullptr, false);
+  if (head.contains("matrix") && head.contains("digest") && head.contains("shard")) return true;
+  return fs::exists(folder / kLock, problem) && all_entries(folder, [](const fs::path& entry) {
+           return entry.filename() == kLock || entry.filename() == kJournal;
+         });
+}
+
+Result<Journal> Journal::open(const fs::path& folder, const JournalHead& head, bool resume) {
+  CHAMBER_CHECK(create_private_output_directory(folder, holds_journal));
   Fd lock(::open((folder / kLock).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock.valid()) return fail_errno(errno, "creating {}", (folder / kLock).string());
   if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     return fail(ErrorKind::kInput, "{} is in use by another `chamber matrix run`", folder.string());
   }
   const fs::path path = folder / kJournal;
-  const bool there = fs::exists(path, problem);
-  if (there && !resume) {
+  std::error_code problem;
+  if (fs::exists(path, problem) && !resume) {
     return fail(ErrorKind::kInput,
                 "{} holds a matrix that was already started; continue with --resume, or choose another directory",
                 folder.string());

@@ -33,6 +33,9 @@ struct CaseHistory {
   int cut_short = 0;              // that began and never ended
 };
 
+// Whether `matrix run` has started in this directory.
+[[nodiscard]] bool holds_journal(const std::filesystem::path& folder);
+
 class Journal {
  public:
   // Makes the folder where there is none and takes its lock. With `resume` it reads what is there; without, the folder

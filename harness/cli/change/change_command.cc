@@ -10,6 +10,8 @@
 #include "harness/cli/results_command.h"
 #include "harness/document/scalars.h"
 #include "harness/document/yaml_name.h"
+#include "harness/process/output_directory.h"
+#include "harness/process/run_folder.h"
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
@@ -129,9 +131,12 @@ Result<int> test_change(const ChangeOptions& options, const ChangePlanRequest& r
   } else {
     runs.push_back({"", CHAMBER_TRY(make_change_plan(request))});
   }
+  const bool has_own_folder = runs.size() > 1 && !options.out.empty();
+  if (has_own_folder) {
+    for (const ChangeRun& run : runs) CHAMBER_CHECK(check_output_directory(options.out / run.component));
+  }
   int code = 0;
   for (const ChangeRun& run : runs) {
-    const bool has_own_folder = runs.size() > 1 && !options.out.empty();
     const auto end = run_in_own_cell({.common = options.common,
                                       .plan = run.plan,
                                       .command = change_command_line(options, change, run),
@@ -147,9 +152,18 @@ Result<int> test_change(const ChangeOptions& options, const ChangePlanRequest& r
   return code;
 }
 
+// Of other components, which an earlier `chamber change` has tested.
+bool holds_only_runs(const std::filesystem::path& directory) {
+  return all_entries(directory, [](const std::filesystem::path& entry) {
+    std::error_code problem;
+    return std::filesystem::exists(entry / kLedger, problem);
+  });
+}
+
 Result<int> read_and_test_change(const ChangeOptions& options) {
   if (!names_platform(options.on))
     return fail(ErrorKind::kInput, "--on: a change needs a platform file (NAME.yaml), not '{}'", options.on);
+  if (!options.out.empty()) CHAMBER_CHECK(check_output_directory(options.out, holds_only_runs));
   const ChangePlanRequest request = CHAMBER_TRY(plan_request_of(options));
   const PlatformChange change =
       CHAMBER_TRY(read_change(options.on, options.from, options.to, servers::Surroundings::of_process()));

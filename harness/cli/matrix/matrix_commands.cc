@@ -18,6 +18,7 @@
 #include "harness/document/parse.h"
 #include "harness/document/quantity.h"
 #include "harness/document/yaml_name.h"
+#include "harness/process/output_directory.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -30,6 +31,7 @@
 #include "matrix/plan/plan.h"
 #include "matrix/plan/print.h"
 #include "matrix/plan/scenario_digest.h"
+#include "matrix/run/journal.h"
 #include "matrix/run/run.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
@@ -214,6 +216,7 @@ Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {
   const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
+  CHAMBER_CHECK(check_output_directory(out, matrix::holds_journal));
   if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const matrix::ScenarioDigests digests(catalogue, vocabulary);
@@ -315,6 +318,7 @@ Result<int> run_as_job(const MatrixOptions& options) {
   if (options.job.context.empty()) {
     return fail(ErrorKind::kInput, "name the cluster with --context; chamber never uses kubectl's current context");
   }
+  CHAMBER_CHECK(check_output_directory(job.folder));
   const auto kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(options.job.context));
   matrix::MatrixResult result = CHAMBER_TRY([&] {
     MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
@@ -323,6 +327,13 @@ Result<int> run_as_job(const MatrixOptions& options) {
   CHAMBER_CHECK(report(result, job.folder, options.common));
   keep_results(options.common, job.folder);
   return result.exit_code();
+}
+
+// A directory in which cases ran also has their plan, or their journal if the runner was killed.
+bool holds_merged_result(const fs::path& folder) {
+  std::error_code problem;
+  return !fs::exists(folder / kPlanFile, problem) && !matrix::holds_journal(folder) &&
+         read_matrix_result(folder / kMatrixResultFile).ok();
 }
 
 Result<int> merge(const MatrixOptions& options) {
@@ -342,9 +353,7 @@ Result<int> merge(const MatrixOptions& options) {
         {file.string(), fs::relative(fs::absolute(folder), out).string(), CHAMBER_TRY(read_matrix_result(file))});
   }
   matrix::MatrixResult merged = CHAMBER_TRY(matrix::merge(plan, std::move(shards)));
-  std::error_code problem;
-  fs::create_directories(out, problem);
-  if (problem) return fail(ErrorKind::kHarness, "making {}: {}", out.string(), problem.message());
+  CHAMBER_CHECK(create_output_directory(out, holds_merged_result));
   CHAMBER_CHECK(report(merged, out, options.common));
   return merged.exit_code();
 }

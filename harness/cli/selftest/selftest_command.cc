@@ -9,6 +9,7 @@
 #include "fixtures/registry/registry.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/selftest/selftest.h"
+#include "harness/process/output_directory.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/wire_format.h"
@@ -141,6 +142,7 @@ Result<int> selftest(const SelftestCommandOptions& options) {
                       .jobs = options.jobs,
                       .progress = [](const std::string& line) { std::fputs((line + "\n").c_str(), stderr); }};
   run.folder = std::filesystem::absolute(run.folder);
+  CHAMBER_CHECK(check_output_directory(run.folder));
   const Instant started = now();
   const std::vector<SelftestRow> rows = CHAMBER_TRY(run_selftest(systems, run));
   if (options.common.json) {
