@@ -16,10 +16,12 @@ find_package(yaml-cpp REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)
 include(Libpqxx)
+include(Units)
 pkg_check_modules(FUSE REQUIRED IMPORTED_TARGET fuse3>=3.10)
 pkg_check_modules(QUEUE REQUIRED IMPORTED_TARGET libnetfilter_queue libmnl)
 
-option(CHAMBER_JOINED "Compile several files together (a unity build)" ON)
+option(CHAMBER_WERROR "Treat warnings as errors" OFF)
+option(CHAMBER_HARDENED "Use the hardening flags that are the default of Ubuntu 24.04's GCC" OFF)
 option(CHAMBER_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(CHAMBER_COVERAGE "Record which functions are executed, for ci/coverage (needs GCC)" OFF)
 
@@ -28,7 +30,7 @@ add_library(chamber_options INTERFACE)
 target_compile_features(chamber_options INTERFACE cxx_std_20)
 target_include_directories(chamber_options INTERFACE "${PROJECT_SOURCE_DIR}")
 target_compile_options(chamber_options INTERFACE
-  -Wall -Wextra -Wpedantic -Werror -Wshadow -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual
+  -Wall -Wextra -Wpedantic $<$<BOOL:${CHAMBER_WERROR}>:-Werror> -Wshadow -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual
   -Wcast-qual -Wundef
   # OpenSSL's macros name the file that they stand in: an installed program doesn't know where it was compiled.
   "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/="
@@ -39,36 +41,21 @@ target_compile_options(chamber_options INTERFACE
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_compile_options(chamber_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
+if(CHAMBER_HARDENED)
+  target_compile_options(chamber_options INTERFACE -fstack-protector-strong -fstack-clash-protection)
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    target_compile_options(chamber_options INTERFACE -fcf-protection)
+  endif()
+endif()
 target_link_libraries(chamber_options INTERFACE Threads::Threads nlohmann_json::nlohmann_json)
 if(CHAMBER_COVERAGE)
   add_library(chamber_coverage_record OBJECT ci/function_coverage/record.c)
-  target_compile_options(chamber_coverage_record PRIVATE -Wall -Wextra -Werror)
+  target_compile_options(chamber_coverage_record PRIVATE -Wall -Wextra $<$<BOOL:${CHAMBER_WERROR}>:-Werror>)
   target_compile_options(chamber_options INTERFACE -g1 -finstrument-functions
     -finstrument-functions-exclude-file-list=/usr/,_test.cc,_itest.cc)
   target_link_options(chamber_options INTERFACE -Wl,--build-id)
   target_link_libraries(chamber_options INTERFACE chamber_coverage_record $<TARGET_OBJECTS:chamber_coverage_record>)
 endif()
-
-# What many files include is read once for all targets that are compiled alike: it took the compiler a quarter of its time.
-function(_chamber_headers target alike)
-  get_property(first GLOBAL PROPERTY "chamber_headers_${alike}")
-  if(first)
-    target_precompile_headers(${target} REUSE_FROM ${first})
-  else()
-    target_precompile_headers(${target} PRIVATE <algorithm> <array> <chrono> <filesystem> <fstream> <functional> <map> <memory>
-      <optional> <set> <string> <vector> <fmt/format.h> <nlohmann/json.hpp> <tl/expected.hpp> ${ARGN})
-    set_property(GLOBAL PROPERTY "chamber_headers_${alike}" ${target})
-  endif()
-endfunction()
-
-# Compiles FILES files of a target at a time, or all of them for 0. Otherwise more than half of the generated code would be
-# copies of the same templates. Names at file scope must therefore be unique within a folder.
-function(_chamber_join target files)
-  if(CHAMBER_JOINED)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${files})
-    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  endif()
-endfunction()
 
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -91,37 +78,70 @@ function(chamber_static_program target)
   target_link_options(${target} PRIVATE -static ${plain})
 endfunction()
 
-function(_chamber_tests target label)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "OPTIMISED" "TIMEOUT" "SOURCES;LINKS;MAIN")
-  add_executable(${target} ${arg_SOURCES})
-  target_link_libraries(${target} PRIVATE chamber_options ${arg_LINKS} ${arg_MAIN})
-  _chamber_join(${target} 6)
-  # What a test calls is optimised; the test itself would take its compiler half as long again.
-  if(arg_OPTIMISED)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)  # with a sanitizer, too
-  else()
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
-    _chamber_headers(${target} tests <gmock/gmock.h>)
+# chamber_tests(TARGET LABEL TIMEOUT SECONDS SOURCES FILES... LINKS DEPS... [FIRST LIBRARY] [HEAVY] [SERIAL]) makes a test
+# program, or adds to it. The linker keeps the first copy of a template that it sees: with FIRST that is the library's
+# optimised one, and not the test's.
+function(chamber_tests target label)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "HEAVY;SERIAL" "TIMEOUT;FIRST" "SOURCES;LINKS")
+  if(NOT TARGET ${target})
+    add_executable(${target})
+    if(arg_FIRST)
+      target_link_options(${target} PRIVATE $<TARGET_OBJECTS:${arg_FIRST}>)
+    endif()
+    if(arg_HEAVY)
+      _chamber_compile_as(${target} heavy_test)
+    else()
+      _chamber_compile_as(${target} test)
+    endif()
+    _chamber_discover(${target} ${label} ${arg_TIMEOUT} ${arg_SERIAL})
   endif()
+  target_link_libraries(${target} PRIVATE chamber_options ${arg_LINKS})
+  _chamber_sources(${target} 12 ${arg_SOURCES})
+endfunction()
+
+function(_chamber_discover target label timeout serial)
   # Found when ctest runs, not when the target is built: a test binary may need what the build machine lacks.
   set(discovery DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}" DISCOVERY_TIMEOUT 60)
-  gtest_discover_tests(${target} ${discovery} TEST_FILTER "-*AtNight.*" PROPERTIES LABELS ${label} TIMEOUT ${arg_TIMEOUT})
-  # An integration test whose suite's name ends with AtNight is a long one, and has a label of its own.
+  set(properties PROPERTIES TIMEOUT ${timeout} RUN_SERIAL ${serial} LABELS)
   if(label STREQUAL "itest")
-    gtest_discover_tests(${target} ${discovery} TEST_FILTER "*AtNight.*" PROPERTIES LABELS night TIMEOUT ${arg_TIMEOUT})
+    # An integration test whose suite's name ends with AtNight is a long one, and has a label of its own.
+    gtest_discover_tests(${target} ${discovery} TEST_FILTER "-*AtNight.*" ${properties} itest)
+    gtest_discover_tests(${target} ${discovery} TEST_FILTER "*AtNight.*" ${properties} night)
+  else()
+    gtest_discover_tests(${target} ${discovery} ${properties} ${label})
   endif()
 endfunction()
 
-# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [HOT] [IN_CELL] [HEAVY_TESTS]) for the folder whose
-# CMakeLists.txt calls it. Subfolders belong to it, unless they have a CMakeLists.txt or a main.cc.
+function(_chamber_library name library kind)
+  cmake_parse_arguments(PARSE_ARGV 3 arg "" "" "SOURCES;LINKS")
+  if(NOT TARGET ${library})
+    add_library(${library} STATIC)
+    _chamber_compile_as(${library} ${kind})
+  endif()
+  if(NOT name STREQUAL library)
+    add_library(${name} ALIAS ${library})
+    set_property(TARGET ${library} APPEND PROPERTY CHAMBER_FOLDERS ${name})
+  endif()
+  target_link_libraries(${library} PUBLIC chamber_options ${arg_LINKS})
+  # The folders of a unit link each other, but a library cannot link itself.
+  get_property(own TARGET ${library} PROPERTY CHAMBER_FOLDERS)
+  foreach(property LINK_LIBRARIES INTERFACE_LINK_LIBRARIES)
+    get_property(links TARGET ${library} PROPERTY ${property})
+    list(REMOVE_ITEM links ${library} ${own})
+    set_property(TARGET ${library} PROPERTY ${property} ${links})
+  endforeach()
+  _chamber_sources(${library} 1000 ${arg_SOURCES})
+endfunction()
+
+# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [UNIT LIBRARY] [HOT] [IN_CELL] [HEAVY_TESTS]) for
+# the folder whose CMakeLists.txt calls it. Subfolders belong to it, unless they have a CMakeLists.txt or a main.cc.
 # KNOWS lists the components that a component names without linking them. Only ci/component_names.py reads it.
-# HOT marks code that runs for every packet, disk call or recorded operation. A release build compiles it with -O2, and all
-# other code with -Og, which compiles much faster.
-# With HEAVY_TESTS its tests are optimised, too: what they compute takes longer than the compiler, and the linker
-# takes templates that a test and the library share from the test.
+# UNIT is for small folders: those that name the same one are compiled together, as that library and its program of unit tests.
+# ci/layers.py still holds each of them to its own LINKS.
+# HOT and HEAVY_TESTS choose the optimisation (Units.cmake).
 # With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/substrates/local/in_cell.h).
 function(chamber_folder name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "" "LINKS;TEST_LINKS;KNOWS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "UNIT" "LINKS;TEST_LINKS;KNOWS")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cc)
   file(GLOB own_targets */CMakeLists.txt */main.cc)
   foreach(marker IN LISTS own_targets)
@@ -138,20 +158,22 @@ function(chamber_folder name)
   list(FILTER itests INCLUDE REGEX "_itest\\.cc$")
   list(FILTER benches INCLUDE REGEX "_bench\\.cc$")
   list(FILTER fuzzers INCLUDE REGEX "_fuzz\\.cc$")
+  set(library ${name})
+  if(arg_UNIT)
+    set(library ${arg_UNIT})
+  endif()
+  set(kind library)
+  if(arg_HOT)
+    set(kind hot)
+    set_property(GLOBAL APPEND PROPERTY chamber_hot_objects $<TARGET_OBJECTS:${library}>)
+  endif()
+  set(test_options)
+  if(arg_HEAVY_TESTS)
+    set(kind heavy_${kind})
+    set(test_options HEAVY FIRST ${library})
+  endif()
   if(sources)
-    add_library(${name} STATIC ${sources})
-    target_link_libraries(${name} PUBLIC chamber_options ${arg_LINKS})
-    _chamber_join(${name} 0)
-    if(arg_HOT)
-      set_property(GLOBAL APPEND PROPERTY chamber_hot_objects $<TARGET_OBJECTS:${name}>)
-    else()
-      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-Og>
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)  # GCC bug 105562, also at -Og
-    endif()
-    if(arg_HEAVY_TESTS)
-      target_compile_options(${name} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
-    endif()
-    _chamber_headers(${name} "library_${arg_HOT}_${arg_HEAVY_TESTS}")
+    _chamber_library(${name} ${library} ${kind} SOURCES ${sources} LINKS ${arg_LINKS})
   else()
     add_library(${name} INTERFACE)
     target_link_libraries(${name} INTERFACE chamber_options ${arg_LINKS})
@@ -161,21 +183,16 @@ function(chamber_folder name)
     if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
       set(unit_timeout 600)  # the thread sanitizer makes a search ten times slower
     endif()
-    set(optimised)
-    if(arg_HEAVY_TESTS)
-      set(optimised OPTIMISED)
-    endif()
-    _chamber_tests(${name}_tests unit ${optimised} TIMEOUT ${unit_timeout} SOURCES ${tests}
-      LINKS ${name} ${arg_TEST_LINKS} MAIN GTest::gmock_main)
-    add_dependencies(sanitized ${name}_tests)
+    chamber_tests(${library}_tests unit ${test_options} TIMEOUT ${unit_timeout} SOURCES ${tests}
+      LINKS ${name} ${arg_TEST_LINKS} GTest::gmock_main)
+    add_dependencies(sanitized ${library}_tests)
   endif()
   if(itests)
     set(itest_main GTest::gmock_main)
     if(arg_IN_CELL)
       set(itest_main chamber_in_cell)
     endif()
-    _chamber_tests(${name}_itests itest TIMEOUT 600 SOURCES ${itests} LINKS ${name} ${arg_TEST_LINKS}
-      MAIN ${itest_main})
+    chamber_tests(${name}_itests itest TIMEOUT 600 SOURCES ${itests} LINKS ${name} ${arg_TEST_LINKS} ${itest_main})
   endif()
   if(benches)
     add_executable(${name}_benches EXCLUDE_FROM_ALL ${benches})
@@ -195,7 +212,7 @@ function(chamber_folder name)
       add_dependencies(fuzzers ${stem})
       target_link_options(${stem} PRIVATE -fsanitize=fuzzer)
       target_link_libraries(${stem} PRIVATE ${name} ${arg_TEST_LINKS})
-      _chamber_headers(${stem} "library_${arg_HOT}_${arg_HEAVY_TESTS}")
+      _chamber_compile_as(${stem} ${kind})
     endif()
   endforeach()
 endfunction()

@@ -4,7 +4,7 @@ target_link_libraries(chamber_cli PRIVATE CLI11::CLI11)
 # The linker keeps the first copy of a template that it sees, so the objects that were compiled with -O2 go first.
 get_property(hot_objects GLOBAL PROPERTY chamber_hot_objects)
 add_executable(chamber ${hot_objects} main/main.cc)
-target_compile_options(chamber PRIVATE $<$<CONFIG:Release>:-Og>)
+_chamber_compile_as(chamber library)
 target_link_libraries(chamber PRIVATE chamber_cli)
 add_dependencies(chamber chamber_keep)  # beside it: what kind cells take into their containers
 add_dependencies(sanitized chamber)
@@ -32,7 +32,6 @@ set_tests_properties(selftest.quick PROPERTIES LABELS scenario TIMEOUT 600 RUN_S
 add_test(NAME attach.admission COMMAND python3 -m harness.cli.attach.admission_itest $<TARGET_FILE:chamber>
   WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(attach.admission PROPERTIES LABELS itest TIMEOUT 300)
-target_compile_definitions(chamber_cli_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>")
 add_dependencies(chamber_cli_itests chamber)
 add_subdirectory(on_kind)
 add_subdirectory(platforms)

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "harness/base/random.h"
+#include "harness/base/test_built_program.h"
 #include "harness/cli/test_program.h"
 #include "reports/gate/gate.h"
 #include "reports/matrix/test_matrices.h"
@@ -127,7 +128,7 @@ TEST_F(KeptResults, WhatWasAcknowledgedIsThereOnce) {
         const fs::path file = root_ / fmt::format("result-{}.json", seed);
         std::ofstream(file) << result.dump();
         SpawnOptions add;
-        add.arguments = {CHAMBER_PROGRAM, "--results", url, "results", "add", file};
+        add.arguments = {built_program(), "--results", url, "results", "add", file};
         add.environment = environment_;
         const Process process = Process::spawn(add).value();
         const bool kill = random.chance(0.4);

@@ -20,6 +20,7 @@
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/eventually.h"
 #include "harness/base/fd.h"
+#include "harness/base/test_built_program.h"
 #include "harness/process/process.h"
 #include "harness/process/run_folder.h"
 
@@ -118,7 +119,7 @@ class ProgramTest : public testing::Test {
     const Fd err = open_new("err");
     SpawnOptions options;
     options.arguments = wrapper_;
-    options.arguments.insert(options.arguments.end(), {CHAMBER_PROGRAM, "--runs", root_ / "runs"});
+    options.arguments.insert(options.arguments.end(), {built_program(), "--runs", root_ / "runs"});
     options.environment = environment_;
     options.arguments.insert(options.arguments.end(), arguments.begin(), arguments.end());
     options.standard_output = out.get();

@@ -1,1 +1,1 @@
-chamber_folder(chamber_net LINKS chamber_base OpenSSL::SSL OpenSSL::Crypto)
+chamber_folder(chamber_net UNIT chamber_system LINKS chamber_base OpenSSL::SSL OpenSSL::Crypto)

@@ -1,1 +1,1 @@
-chamber_folder(chamber_process LINKS Boost::headers chamber_base)
+chamber_folder(chamber_process UNIT chamber_system LINKS Boost::headers chamber_base)

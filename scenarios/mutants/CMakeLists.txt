@@ -1,1 +1,1 @@
-chamber_folder(chamber_mutants LINKS chamber_runner)
+chamber_folder(chamber_mutants UNIT chamber_running LINKS chamber_runner)

@@ -1,1 +1,1 @@
-chamber_folder(chamber_words LINKS chamber_chaos chamber_language chamber_registry chamber_check)
+chamber_folder(chamber_words UNIT chamber_running LINKS chamber_chaos chamber_language chamber_registry chamber_check)

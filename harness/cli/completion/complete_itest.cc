@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "harness/base/test_built_program.h"
 #include "harness/cli/test_program.h"
 
 namespace chamber::test {
@@ -26,7 +27,7 @@ class CompletionTest : public ProgramTest {
     const std::string script = "source ci/completion/chamber.bash; COMP_WORDS=(" + words +
                                "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _chamber \"$0\" \"$1\"; "
                                "echo \"${COMPREPLY[@]}\"";
-    return output_of({"/bin/bash", "-c", script, CHAMBER_PROGRAM, last});
+    return output_of({"/bin/bash", "-c", script, built_program(), last});
   }
 };
 
@@ -55,7 +56,7 @@ TEST_F(CompletionTest, TakesLessThanFiftyMilliseconds) {
     std::vector<long> took;
     for (int i = 0; i < 5; ++i) {
       const long before = used();
-      output_of({CHAMBER_PROGRAM, "complete", "--", command, ""});
+      output_of({built_program(), "complete", "--", command, ""});
       took.push_back(used() - before);
     }
     EXPECT_LT(*std::min_element(took.begin(), took.end()), 50) << command << ", in ms of processor time";

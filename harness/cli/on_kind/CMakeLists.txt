@@ -1,12 +1,7 @@
 # Label "kind": they need Docker and the node image, which ci/test provides.
-add_executable(chamber_on_kind_itests cluster_changes_itest.cc kind_cells_itest.cc own_services_itest.cc
-  delivery_itest.cc gitops_itest.cc operator_faults_itest.cc pod_faults_itest.cc rollouts_itest.cc team_components_itest.cc)
-target_link_libraries(chamber_on_kind_itests PRIVATE chamber_cli GTest::gmock_main)
-target_compile_definitions(chamber_on_kind_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>"
-  CHAMBER_TEST_SERVICE="$<TARGET_FILE:chamber_test_service>")
+file(GLOB tests CONFIGURE_DEPENDS *_itest.cc)
+chamber_tests(chamber_on_kind_itests kind SERIAL TIMEOUT 1800 SOURCES ${tests} LINKS chamber_cli GTest::gmock_main)
 add_dependencies(chamber_on_kind_itests chamber chamber_test_service)
-gtest_discover_tests(chamber_on_kind_itests DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
-  DISCOVERY_TIMEOUT 60 PROPERTIES LABELS kind TIMEOUT 1800 RUN_SERIAL ON)
 
 # The only program in the image that those tests make.
 add_executable(chamber_test_service test_service.cc)

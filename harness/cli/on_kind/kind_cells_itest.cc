@@ -12,6 +12,7 @@
 #include "fixtures/substrates/kind/cluster/cluster_keeper.h"
 #include "fixtures/substrates/kind/node/kubernetes_nodes.h"
 #include "harness/base/home.h"
+#include "harness/base/test_built_program.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/on_kind/test_kind_cells.h"
 
@@ -331,7 +332,7 @@ TEST_F(KindCells, SaysWhatIsMissing) {
 TEST_F(KindCells, SaysThatDockerIsNotForThisUser) {
   // Nobody may go into the folders that the program and this test's own are in.
   fs::permissions(root_, fs::perms::all);
-  fs::copy_file(CHAMBER_PROGRAM, root_ / "chamber");
+  fs::copy_file(built_program(), root_ / "chamber");
   SpawnOptions options;
   options.arguments = {"/usr/bin/setpriv", "--reuid=65534", "--regid=65534", "--clear-groups",
                        root_ / "chamber",  "--runs",        root_ / "runs",  "up",

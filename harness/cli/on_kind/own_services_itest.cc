@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "harness/base/test_built_program.h"
 #include "harness/base/test_capability.h"
 #include "harness/cli/on_kind/test_kind_cells.h"
 
@@ -74,7 +75,7 @@ class OwnServices : public KindCells {
     ASSERT_NO_FATAL_FAILURE(KindCells::SetUp());
     for (const char* name : {".chamber/services", "image/app", "image/opt/bin"}) fs::create_directories(root_ / name);
     environment_["CHAMBER_PROJECT"] = root_ / ".chamber";
-    fs::copy_file(CHAMBER_TEST_SERVICE, root_ / "image/opt/bin/numbers");
+    fs::copy_file(built_program("chamber_test_service"), root_ / "image/opt/bin/numbers");
     output_of({"tar", "--mode=0755", "-C", root_ / "image", "-cf", root_ / "image.tar", "app", "opt"});
     output_of({"docker", "import", R"(--change=ENTRYPOINT ["numbers"])", R"(--change=CMD ["serve"])",
                "--change=WORKDIR /app", "--change=ENV PATH=/opt/bin FROM_IMAGE=yes", root_ / "image.tar", kOwnImage});

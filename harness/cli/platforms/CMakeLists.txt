@@ -1,4 +1,3 @@
 # Platform files, rendered by the real helm, kustomize and helmfile. These tests need no Docker and no server.
 chamber_folder(chamber_cli_platforms LINKS chamber_cli)
-target_compile_definitions(chamber_cli_platforms_itests PRIVATE CHAMBER_PROGRAM="$<TARGET_FILE:chamber>")
 add_dependencies(chamber_cli_platforms_itests chamber)

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "fixtures/servers/surroundings.h"
+#include "harness/base/test_built_program.h"
 #include "harness/process/process.h"
 
 namespace chamber {
@@ -24,7 +25,7 @@ struct Cost {
 Result<Cost> cost_at(const std::string& workload, int rate) {
   const fs::path out = fs::temp_directory_path() / fmt::format("chamber-declared-bench-{}", getpid());
   SpawnOptions options;
-  options.arguments = {CHAMBER_PROGRAM, "run", "both", "--out", out};
+  options.arguments = {built_program(), "run", "both", "--out", out};
   for (const std::string& setting :
        {std::string("stack.vault=1"), std::string("faults=[]"), std::string("duration=10s"),
         fmt::format("load=[{{workload: {}, rate: {}/s, clients: 64}}]", workload, rate),

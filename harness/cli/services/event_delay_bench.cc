@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "fixtures/servers/surroundings.h"
+#include "harness/base/test_built_program.h"
 #include "harness/check/events/event_notes.h"
 #include "harness/history/reader.h"
 #include "harness/process/process.h"
@@ -31,7 +32,7 @@ Result<std::vector<Duration>> measured_delays(const char* fault, int every_s) {
   }
   std::ofstream(folder / "delays.yaml") << text;
   SpawnOptions options;
-  options.arguments = {CHAMBER_PROGRAM, "run", folder / "delays.yaml", "--out", folder / "run"};
+  options.arguments = {built_program(), "run", folder / "delays.yaml", "--out", folder / "run"};
   options.environment = servers::Surroundings::of_process().environment;
   const Result<CommandOutput> ended = run_program(options, "", Deadline::in(std::chrono::minutes(5)));
   const Result<History> history = load_history(folder / "run/history.bin");

@@ -1,4 +1,5 @@
 // A team's HTTP service in a local cell, from its file to a verdict.
+#include "harness/base/test_built_program.h"
 #include "harness/cli/services/test_project.h"
 
 namespace chamber::test {
@@ -194,7 +195,7 @@ TEST_F(OwnService, InitWritesAValidServiceAndScenario) {
   const Ended mutants = chamber({"selftest", "--mutants", "--only", "shop-survives-failover"});
   EXPECT_EQ(mutants.code, 0) << mutants.out << mutants.err;
   SpawnOptions completion;  // "complete" must be the first argument
-  completion.arguments = {CHAMBER_PROGRAM, "complete", "--", "doctor", "sh"};
+  completion.arguments = {built_program(), "complete", "--", "doctor", "sh"};
   completion.environment = environment_;
   EXPECT_EQ(run_program(completion, "", Deadline::in(std::chrono::minutes(1))).value().output, "shop\n");
   EXPECT_EQ(chamber({"init", "--service", "vault"}).code, 2);
