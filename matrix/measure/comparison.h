@@ -1,33 +1,53 @@
-// The comparison of two samples that `measure`, `results compare` and the gate share.
+// The comparison of earlier and later runs that `measure`, `results compare` and the gate share.
 //
-// The tolerance is a tenth of the earlier median. A sample is better or worse when its median moved by more than that
-// and the rank-sum test rules out chance. It is the same when the interval of the difference lies within the tolerance.
-// Anything else is undecided. A share is compared by what it lacks to 100 %: 99 % is ten times worse than 99.9 %.
+// The tolerance is a tenth of the earlier value. A figure is better or worse when its median moved by more than that
+// and the rank-sum test rules out chance, or when Fisher's exact test does so for its share of slow runs. It is the
+// same when the interval of the difference and the tail both lie within the tolerance. Anything else is undecided.
+// A share is compared by what it lacks to 100 %: 99 % is ten times worse than 99.9 %.
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "matrix/measure/statistics.h"
 
 namespace chamber {
 
-// One-sided significance levels. Stored results have hundreds of figures, so they need the stricter one.
-inline constexpr double kChance = 0.001;
-inline constexpr double kMeasureChance = 0.025;
+// If nothing changed, the chance that any of the figures that are compared together is called worse. The same again
+// for better, and for a large rise of a median.
+inline constexpr double kChance = 0.025;
 
 enum class Change : std::uint8_t { kSame, kWorse, kBetter, kTooFewRuns, kOnlyBefore, kOnlyAfter, kUndecided };
 [[nodiscard]] std::string_view to_string(Change change);
 
+struct SamplePair {
+  std::vector<double> before;
+  std::vector<double> after;
+  std::string unit = "s";  // or "ms", "%", "/s"
+};
+
 struct SampleComparison {
   Change change = Change::kUndecided;  // or same, worse, better
   double difference = 0;
-  std::optional<Interval> interval = {};
+  std::optional<Interval> interval = {};  // at 95 %
+  // How far the worst quarter of the runs moved, if that exceeds the tolerance and the medians did not decide.
+  std::optional<double> tail_difference = {};
   // When undecided: about how many runs on each side would decide it. None if that is more than a thousand.
   std::optional<std::size_t> runs_needed = {};
+  // A change for the worse that is too large to let pass while it is undecided. Either the median grew by half, and the
+  // rank-sum test rules out chance among the figures that vary so much, or every later run is worse than every earlier
+  // one. Or the later runs, without their worst, average twice the worst earlier run.
+  bool is_large = false;
+  // If the figure varies that much: the chance that every later run is worse although nothing changed.
+  double apart_by_chance = 0;
 };
-// Neither side may be empty. `unit` is "s", "ms", "%" or "/s".
-[[nodiscard]] SampleComparison compare_samples(const std::vector<double>& before, const std::vector<double>& after,
-                                               std::string_view unit, double chance);
+
+// One result for each pair. They share kChance, so pass all figures of one decision at once. A pair with an empty side
+// is undecided.
+[[nodiscard]] std::vector<SampleComparison> compare_samples(const std::vector<SamplePair>& pairs);
+
+// Of runs that failed, as one of `figures` that share kChance: same, worse, better or undecided.
+[[nodiscard]] Change compare_failures(Count before, Count after, std::size_t figures);
 
 }  // namespace chamber

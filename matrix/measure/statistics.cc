@@ -26,28 +26,57 @@ std::vector<std::size_t> doubled_ranks(const std::vector<double>& values) {
 
 // Of all ways to choose `chosen` of the ranks, the share whose sum is at least `sum`.
 double share_at_least(const std::vector<std::size_t>& ranks, std::size_t chosen, std::size_t sum) {
-  const std::size_t most = std::accumulate(ranks.begin(), ranks.end(), std::size_t{0});
-  // ways[k][s]: choices of k ranks with the sum s.
-  std::vector<std::vector<double>> ways(chosen + 1, std::vector<double>(most + 1, 0));
-  ways[0][0] = 1;
+  // ways[k * sum + s]: choices of k ranks with the sum s. Only those below `sum` are listed; enough[k] has the rest.
+  std::vector<double> ways((chosen + 1) * sum, 0);
+  std::vector<double> enough(chosen + 1, 0);
+  ways[0] = 1;
   for (const std::size_t rank : ranks) {
     for (std::size_t k = chosen; k > 0; --k) {
-      for (std::size_t s = most; s >= rank; --s) ways[k][s] += ways[k - 1][s - rank];
+      const double* const fewer = &ways[(k - 1) * sum];
+      double* const these = &ways[k * sum];
+      enough[k] += enough[k - 1];
+      for (std::size_t s = 0; s < sum; ++s) (s + rank < sum ? these[s + rank] : enough[k]) += fewer[s];
     }
   }
-  const std::vector<double>& all = ways[chosen];
-  const auto from = all.begin() + static_cast<std::ptrdiff_t>(sum);
-  return std::accumulate(from, all.end(), 0.0) / std::accumulate(all.begin(), all.end(), 0.0);
+  return enough[chosen] / std::accumulate(ways.end() - static_cast<std::ptrdiff_t>(sum), ways.end(), enough[chosen]);
+}
+
+double normal_tail(double score) {
+  return std::erfc(score / std::sqrt(2.0)) / 2;
+}
+
+// The standard deviation of the Mann-Whitney U when both sides come from one source.
+double usual_deviation(std::size_t n, std::size_t m) {
+  return std::sqrt(static_cast<double>(n * m) * static_cast<double>(n + m + 1) / 12);
+}
+
+// The same, estimated from two sorted samples that may differ in shape (E. Brunner and U. Munzel, 2000).
+double observed_deviation(const std::vector<double>& before, const std::vector<double>& after, double shift) {
+  const auto variance = [](const std::vector<double>& own, const std::vector<double>& other, double offset) {
+    double sum = 0;
+    double squares = 0;
+    for (const double value : own) {
+      const auto [first, last] = std::equal_range(other.begin(), other.end(), value + offset);
+      const double place = static_cast<double>(first - other.begin()) + static_cast<double>(last - first) / 2;
+      sum += place;
+      squares += place * place;
+    }
+    const auto n = static_cast<double>(own.size());
+    return n < 2 ? 0 : std::max(0.0, (n * squares - sum * sum) / (n - 1));
+  };
+  return std::sqrt(variance(before, after, shift) + variance(after, before, -shift));
+}
+
+double log_choose(std::size_t all, std::size_t some) {
+  const auto log_factorial = [](std::size_t n) { return std::lgamma(static_cast<double>(n + 1)); };
+  return log_factorial(all) - log_factorial(some) - log_factorial(all - some);
 }
 
 // The number of values of the Mann-Whitney U, from 0 on, that together are less likely than `chance`.
 std::size_t critical_pairs(std::size_t n, std::size_t m, double chance) {
   if (n + m > kExactUpTo) {
-    double z = 0;
-    while (std::erfc(z / std::sqrt(2.0)) / 2 >= chance) z += 0.01;
-    const auto pairs = static_cast<double>(n * m);
     return static_cast<std::size_t>(
-        std::max(0.0, pairs / 2 - z * std::sqrt(pairs * static_cast<double>(n + m + 1) / 12)));
+        std::max(0.0, static_cast<double>(n * m) / 2 - standard_score(chance) * usual_deviation(n, m)));
   }
   // The coefficients of the Gaussian binomial count the orders that give each U.
   std::vector<double> ways(n * m + 1, 0);
@@ -103,14 +132,24 @@ double higher_by_chance(const std::vector<double>& before, const std::vector<dou
   const auto sum =
       std::accumulate(ranks.begin(), ranks.begin() + static_cast<std::ptrdiff_t>(after.size()), std::size_t{0});
   if (all.size() <= kExactUpTo) return share_at_least(ranks, after.size(), sum);
-  const auto n = static_cast<double>(after.size());
-  const auto total = static_cast<double>(all.size());
-  const double mean = n * (total + 1);  // of doubled ranks
-  double squares = 0;
-  for (const std::size_t rank : ranks) squares += std::pow(static_cast<double>(rank) - (total + 1), 2);
-  const double variance = n * (total - n) / (total * (total - 1)) * squares;
-  if (variance <= 0) return 1;
-  return std::erfc((static_cast<double>(sum) - 1 - mean) / std::sqrt(2 * variance)) / 2;
+  const auto mean = static_cast<double>(after.size() * (all.size() + 1));  // of doubled ranks
+  return normal_tail((static_cast<double>(sum) - 1 - mean) / 2 / usual_deviation(before.size(), after.size()));
+}
+
+double more_by_chance(Count before, Count after) {
+  const std::size_t some = before.some + after.some;
+  const double all_ways = log_choose(before.all + after.all, some);
+  double chance = 0;
+  for (std::size_t k = after.some; k <= std::min(some, after.all); ++k)
+    chance += std::exp(log_choose(after.all, k) + log_choose(before.all, some - k) - all_ways);
+  return std::min(1.0, chance);
+}
+
+double standard_score(double chance) {
+  double low = -40;
+  double high = 40;
+  while (high - low > 1e-6) (normal_tail(std::midpoint(low, high)) > chance ? low : high) = std::midpoint(low, high);
+  return high;
 }
 
 std::size_t runs_needed(double limit) {
@@ -157,8 +196,15 @@ ShiftEstimate estimate_shift(std::vector<double> before, std::vector<double> aft
   const std::size_t pairs = before.size() * after.size();
   const auto kth = [&](std::size_t k) { return kth_difference(before, after, k); };
   ShiftEstimate shift{std::midpoint(kth((pairs + 1) / 2), kth(pairs / 2 + 1)), std::nullopt};
-  if (const std::size_t k = critical_pairs(before.size(), after.size(), chance); k > 0)
-    shift.interval = Interval{kth(k), kth(pairs + 1 - k)};
+  const std::size_t critical = critical_pairs(before.size(), after.size(), chance);
+  if (critical == 0) return shift;
+  // The critical value assumes equal shapes. Where the ranks vary more than that, the interval widens in proportion.
+  const double widening =
+      std::max(1.0, observed_deviation(before, after, shift.value) / usual_deviation(before.size(), after.size()));
+  const double middle = static_cast<double>(pairs) / 2;
+  const double reach = widening * (middle - static_cast<double>(critical));
+  const auto k = static_cast<std::size_t>(std::max(1.0, middle - reach));
+  shift.interval = Interval{kth(k), kth(pairs + 1 - k)};
   return shift;
 }
 

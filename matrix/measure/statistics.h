@@ -11,8 +11,21 @@ namespace chamber {
 [[nodiscard]] double median(std::vector<double> values);
 
 // The rank-sum test (F. Wilcoxon, 1945; H. Mann and D. Whitney, 1947), one-sided: how likely ranks of `after` as high
-// as these are when both come from one source. Exact up to 40 values, ties included; then by the normal approximation.
+// as these are when both come from one source. Exact up to 40 values, ties included. Beyond that it is the
+// normal approximation for distinct values, which errs on the high side when there are ties.
 [[nodiscard]] double higher_by_chance(const std::vector<double>& before, const std::vector<double>& after);
+
+struct Count {
+  std::size_t some = 0;
+  std::size_t all = 0;
+
+  [[nodiscard]] double share() const { return all == 0 ? 0 : static_cast<double>(some) / static_cast<double>(all); }
+};
+// Fisher's exact test, one-sided: how likely a share of `after` as high as this is when both come from one source.
+[[nodiscard]] double more_by_chance(Count before, Count after);
+
+// The number of standard deviations that a normal variable exceeds with this chance.
+[[nodiscard]] double standard_score(double chance);
 
 // The fewest runs on each side with which higher_by_chance() can be below `limit` at all.
 [[nodiscard]] std::size_t runs_needed(double limit);
@@ -30,9 +43,9 @@ struct Interval {
 // How much higher `after` is: the median of the differences of all pairs (J. Hodges and E. Lehmann, 1963).
 struct ShiftEstimate {
   double value = 0;
-  std::optional<Interval> interval;  // what the rank-sum test does not reject; none with too few values
+  std::optional<Interval> interval;  // none with too few values
 };
-// Neither side may be empty. `chance` applies to each end of the interval.
+// Neither side may be empty. `chance` applies to each end of the interval. The sides may differ in shape and spread.
 [[nodiscard]] ShiftEstimate estimate_shift(std::vector<double> before, std::vector<double> after, double chance);
 
 }  // namespace chamber

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include "harness/document/json_value.h"
 #include "matrix/measure/run_downtime.h"
@@ -110,20 +111,39 @@ VariantSummary summarize_variant(const std::string& label, const Repeats& repeat
 }
 
 // The verdict must hold without the inconclusive runs too, and however long an outage that never ended really was.
-SampleComparison compare_variants(const VariantSummary& first, const VariantSummary& other) {
-  SampleComparison all = compare_samples(downtime_seconds(first), downtime_seconds(other), "s", kMeasureChance);
-  const std::vector<double> before = downtime_seconds(first, false);
-  const std::vector<double> after = downtime_seconds(other, false);
-  if (before.empty() || after.empty() || compare_samples(before, after, "s", kMeasureChance).change != all.change ||
-      (first.never_ended > 0 && all.change != Change::kBetter) ||
+SampleComparison doubted(SampleComparison all, Change conclusive, const VariantSummary& first,
+                         const VariantSummary& other) {
+  if (conclusive != all.change || (first.never_ended > 0 && all.change != Change::kBetter) ||
       (other.never_ended > 0 && all.change != Change::kWorse)) {
     all.change = Change::kUndecided;
   }
   if (first.never_ended + other.never_ended > 0) {
     all.interval.reset();
+    all.tail_difference.reset();
     all.runs_needed.reset();
   }
   return all;
+}
+
+// Each variant with the first. All workloads of a scenario share one chance of a false alarm.
+void compare_variants(std::span<DowntimeSummary> workloads, const std::vector<Repeats>& setups, bool is_measurement) {
+  std::vector<std::pair<const VariantSummary*, VariantSummary*>> variants;
+  std::vector<SamplePair> all_runs;
+  std::vector<SamplePair> conclusive_runs;
+  for (DowntimeSummary& workload : workloads) {
+    const VariantSummary& first = workload.variants.front();
+    for (std::size_t i = 1; i < setups.size(); ++i) {
+      VariantSummary& other = workload.variants[i];
+      if ((!is_measurement && setups[i].size() == 1) || first.runs.empty() || other.runs.empty()) continue;
+      variants.emplace_back(&first, &other);
+      all_runs.push_back({downtime_seconds(first), downtime_seconds(other)});
+      conclusive_runs.push_back({downtime_seconds(first, false), downtime_seconds(other, false)});
+    }
+  }
+  const std::vector<SampleComparison> all = compare_samples(all_runs);
+  const std::vector<SampleComparison> conclusive = compare_samples(conclusive_runs);
+  for (std::size_t i = 0; i < variants.size(); ++i)
+    variants[i].second->comparison = doubted(all[i], conclusive[i].change, *variants[i].first, *variants[i].second);
 }
 
 std::set<std::string> disturbed_workloads(const std::vector<Repeats>& setups) {
@@ -156,6 +176,8 @@ document::Shape<SampleComparison> comparison_shape() {
       .required("change", &S::change, document::choice("a change", changes), "")
       .required("difference_s", &S::difference, document::any_number(), "")
       .optional("interval", &S::interval, interval_shape(), "Of the difference, at 95 %.")
+      .optional("tail_difference_s", &S::tail_difference, document::any_number(),
+                "Of the slowest runs, if they moved and the medians did not decide.")
       .optional("runs_needed", &S::runs_needed, document::count<std::size_t>(), "An estimate, for each side.");
 }
 
@@ -174,17 +196,13 @@ std::vector<DowntimeSummary> summarize_downtime(const MatrixResult& result) {
   std::vector<DowntimeSummary> all;
   for (const auto& [scenario, setups] : scenarios) {
     const std::vector<std::string> labels = variant_labels(setups, result.axes);
-    for (const std::string& workload : disturbed_workloads(setups)) {
-      DowntimeSummary summary{scenario, workload};
-      for (std::size_t i = 0; i < setups.size(); ++i) {
-        VariantSummary variant = summarize_variant(labels[i], setups[i], workload);
-        const bool is_repeated = result.is_measurement || setups[i].size() > 1;
-        if (i > 0 && is_repeated && !variant.runs.empty() && !summary.variants.front().runs.empty())
-          variant.comparison = compare_variants(summary.variants.front(), variant);
-        summary.variants.push_back(std::move(variant));
-      }
-      all.push_back(std::move(summary));
+    const std::set<std::string> workloads = disturbed_workloads(setups);
+    for (const std::string& workload : workloads) {
+      all.push_back({scenario, workload});
+      for (std::size_t i = 0; i < setups.size(); ++i)
+        all.back().variants.push_back(summarize_variant(labels[i], setups[i], workload));
     }
+    compare_variants(std::span(all).last(workloads.size()), setups, result.is_measurement);
   }
   std::ranges::stable_sort(all, {}, [](const DowntimeSummary& one) {
     return std::pair(std::ranges::all_of(one.variants, [](const VariantSummary& v) { return v.lost_writes == 0; }),

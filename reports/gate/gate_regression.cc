@@ -1,7 +1,9 @@
-// The rule no_regression: the figures of the cases against those of the baseline release.
+// The rule no_regression: the figures of the cases against those of the baseline release. A figure blocks if it is
+// worse, or undecided and large, as matrix/measure/comparison.h defines them.
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
@@ -63,7 +65,7 @@ std::vector<Offender> short_of_runs(const std::vector<Difference>& all, const st
   for (const auto& [scenario, one] : shortest) {
     offenders.push_back(
         {"", fmt::format("{} was not compared: it has {} now and {} in {}, and needs {} on each side", scenario,
-                         plural(one->runs_after, "run"), count_text(one->runs_before), baseline, runs_per_side())});
+                         plural(one->runs_after, "run"), count_text(one->runs_before), baseline, kRunsPerSide)});
   }
   return offenders;
 }
@@ -93,23 +95,47 @@ void note_changed_overrides(const EarlierRelease& baseline, const Candidate& can
   }
 }
 
-// An undecided figure blocks only if it is a downtime whose median grew by half and by a second.
+std::string how_to_decide(const Difference& one) {
+  if (!one.comparison) return "raise `duration` until the outage ends within the run";
+  if (!one.comparison->runs_needed) return "more runs are unlikely to decide it, so read the reports of the worst runs";
+  const auto more = [&](std::size_t runs) { return std::max(runs, *one.comparison->runs_needed) - runs; };
+  return fmt::format("add about {} of this release and {} of the baseline with --times",
+                     plural(more(one.runs_after), "more run"), more(one.runs_before));
+}
+
 void list_undecided(const std::vector<Difference>& all, Finding& finding) {
   std::size_t count = 0;
   for (const Difference& one : all) {
     if (one.change != Change::kUndecided) continue;
     ++count;
-    const bool is_downtime = one.name.starts_with("outage ");
-    if (is_downtime && one.after >= 1.5 * one.before && one.after - one.before >= 1) {
+    if (one.is_large) {
       finding.offenders.push_back(
-          {"",
-           fmt::format("undecided, but the downtime grew by at least half, so add runs with --times: {}", one.text())});
+          {"", fmt::format("undecided, but too large to pass: {}; {}", one.text(), how_to_decide(one))});
     } else {
+      const bool is_downtime = one.name.starts_with("outage ");
       // Downtime comes first, because people see only the start of a long list.
       finding.undecided.insert(is_downtime ? finding.undecided.begin() : finding.undecided.end(), one.text());
     }
   }
   if (count > 0) finding.evidence += fmt::format("; {} undecided", count);
+}
+
+// Later runs that are all worse than the earlier ones block even where no test can rule out chance among so many
+// figures.
+void note_frequent_false_alarms(const std::vector<Difference>& all, Finding& finding) {
+  std::size_t wide = 0;
+  double chance = 0;
+  for (const Difference& one : all) {
+    if (!one.was_compared() || !one.comparison || one.comparison->apart_by_chance <= 0) continue;
+    ++wide;
+    chance += one.comparison->apart_by_chance;
+  }
+  if (chance <= kChance) return;
+  finding.notes.push_back(fmt::format(
+      "{} vary widely between runs, so no_regression may block up to {:.0f} % of unchanged releases instead of {:g} %. "
+      "Use {} runs on each side.",
+      plural(wide, "figure"), std::ceil(100 * std::min(1.0, 2 * kChance + chance)), 200 * kChance,
+      runs_needed(kChance / static_cast<double>(wide))));
 }
 
 }  // namespace
@@ -138,6 +164,7 @@ Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& a
     finding.offenders.insert(finding.offenders.end(), lacking.begin(), lacking.end());
   }
   list_undecided(all, finding);
+  note_frequent_false_alarms(all, finding);
   note_changed_overrides(baseline, candidate, finding);
   note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);
   note_one_sided(all, Change::kOnlyAfter, "this release", finding);

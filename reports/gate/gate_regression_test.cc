@@ -20,10 +20,53 @@ GateResult gate_on_downtimes(const std::vector<double>& downtimes, const std::st
                day_from("2026-11-21").value());
 }
 
-TEST(UndecidedRegression, BlocksWhenTheDowntimeGrewByHalfAndASecond) {
-  const GateResult verdict = gate_on_downtimes({3.43, 4.09, 4.14, 4.25, 4.74, 5.37, 5.75});
+TEST(Regression, BlocksWhenTheDowntimeDoubled) {
+  EXPECT_FALSE(gate_on_downtimes({3.43, 4.09, 4.14, 4.25, 4.74, 5.37, 5.75}).pass);
+}
+
+TEST(UndecidedRegression, BlocksWhenItIsLargeAndSaysHowManyRunsAreMissing) {
+  const GateResult verdict = gate_on_downtimes({1.4, 1.6, 1.8, 1.9, 2.1, 60, 61});
   EXPECT_FALSE(verdict.pass);
-  EXPECT_THAT(render_gate_text(verdict), testing::ContainsRegex("undecided.*interval -0.01.*needs about [0-9]+ runs"));
+  EXPECT_THAT(
+      render_gate_text(verdict),
+      testing::ContainsRegex("undecided, but too large.*worst runs moved by .57.9 s.*add about [0-9]+ more runs"));
+}
+
+// Each of these scenarios has seven runs on each side, and a p99 that the function gives.
+GateResult gate_on_latencies(int scenarios, const std::function<double(int scenario, bool is_later, int run)>& p99) {
+  matrix::MatrixResult result = test_matrix(0);
+  EarlierRelease earlier{"v1", {}};
+  matrix::CaseResult test = test_matrix(1).cases.front();
+  for (int i = 0; i < scenarios * 7; ++i) {
+    test.id = std::to_string(i);
+    test.values.back() = fmt::format("s{}", i / 7);
+    matrix::Facts& facts = test.attempts[0].facts;
+    ++facts.seed;
+    facts.services[0].p99_ms = p99(i / 7, false, i % 7);
+    std::ranges::copy(figures_of(test.values.back(), facts, setup_of(test)), std::back_inserter(earlier.figures));
+    facts.services[0].p99_ms = p99(i / 7, true, i % 7);
+    result.cases.push_back(test);
+  }
+  Evidence evidence = evidence_of({{"result.json", result}}).value();
+  evidence.earlier = earlier;
+  return judge(read_gate("{name: g, about: x, rules: [{rule: no_regression}]}", "gate.yaml").value(), evidence,
+               day_from("2026-11-21").value());
+}
+
+TEST(UndecidedRegression, BlocksANinetyfoldLatency) {
+  const GateResult verdict = gate_on_latencies(10, [](int scenario, bool is_later, int run) {
+    return scenario > 0 || !is_later ? 10 : run == 0 ? 9 : 900;
+  });
+  EXPECT_FALSE(verdict.pass);
+  EXPECT_THAT(verdict.rules[0].offenders,
+              testing::ElementsAre(testing::ContainsRegex("undecided.*p99 vault.register 900 ms.*more runs")));
+}
+
+TEST(Regression, SaysWhenSevenRunsAreTooFewForItsRateOfFalseAlarms) {
+  const auto wide = [](int, bool, int run) { return 10 + 10 * run; };
+  const auto has_note = testing::Contains(testing::ContainsRegex("90 figures vary widely.*up to 8 %.*Use 8 runs"));
+  EXPECT_THAT(gate_on_latencies(90, wide).notes, has_note);
+  EXPECT_THAT(gate_on_latencies(80, wide).notes, testing::Not(testing::Contains(testing::HasSubstr("vary widely"))));
 }
 
 TEST(UndecidedRegression, IsOtherwiseListedBesideTheNotesOfTheRuns) {

@@ -151,7 +151,8 @@ Kinds make_kinds() {
       age);
   doc =
       "No outage, latency, availability or bring-up is worse than in the latest earlier release that passed this gate. "
-      "Every scenario needs enough runs on both sides.";
+      "A large change that the runs cannot decide also blocks. Every scenario needs seven runs on both sides. The "
+      "tests block at most 5 % of unchanged releases.";
   add(
       kinds, "no_regression", doc, rule_object("no_regression", doc),
       [](const GateRule&) { return std::string("Nothing is worse than in the last release that passed the gate"); },

@@ -20,11 +20,6 @@ constexpr std::string_view kWithVariant = " with ";
 // Begins the name of an extra figure of each run in which an outage had not ended with the load.
 constexpr const char* kUnfinished = "unfinished ";
 
-struct Values {
-  std::vector<double> before;
-  std::vector<double> after;
-};
-
 std::optional<Interval> range_of_values(const std::vector<double>& values) {
   if (values.empty()) return std::nullopt;
   return Interval{std::ranges::min(values), std::ranges::max(values)};
@@ -58,9 +53,9 @@ std::map<std::string, std::string> varied_versions(const Sides& sides) {
   return labels;
 }
 
-std::map<std::string, Values> by_versions(const Sides& sides) {
+std::map<std::string, SamplePair> by_versions(const Sides& sides) {
   const std::map<std::string, std::string> labels = varied_versions(sides);
-  std::map<std::string, Values> groups;
+  std::map<std::string, SamplePair> groups;
   for (const Measured* const one : sides.after) groups[labels.at(one->versions)].after.push_back(one->value);
   if (groups.empty()) groups.try_emplace("");
   for (auto& [label, values] : groups) {
@@ -72,7 +67,7 @@ std::map<std::string, Values> by_versions(const Sides& sides) {
   return groups;
 }
 
-Difference difference_of(const Measured& figure, const std::string& setup, const Values& values) {
+Difference difference_of(const Measured& figure, const std::string& setup, const SamplePair& values) {
   Difference difference{.scenario = figure.scenario,
                         .name = figure.name,
                         .unit = figure.unit,
@@ -84,15 +79,18 @@ Difference difference_of(const Measured& figure, const std::string& setup, const
                         .range_before = range_of_values(values.before),
                         .range_after = range_of_values(values.after)};
   for (const std::size_t runs : {values.before.size(), values.after.size()}) {
-    difference.missing += runs_per_side() - std::min(runs_per_side(), runs);
+    difference.missing += kRunsPerSide - std::min(kRunsPerSide, runs);
   }
-  if (values.before.empty() || values.after.empty()) {
+  if (values.before.empty() || values.after.empty())
     difference.change = values.before.empty() ? Change::kOnlyAfter : Change::kOnlyBefore;
-  } else {
-    difference.comparison = compare_samples(values.before, values.after, figure.unit, kChance);
-    difference.change = difference.missing > 0 ? Change::kTooFewRuns : difference.comparison->change;
-  }
   return difference;
+}
+
+void add_comparison(const SampleComparison& comparison, Difference& difference) {
+  if (difference.runs_before == 0 || difference.runs_after == 0) return;
+  difference.comparison = comparison;
+  difference.change = difference.missing > 0 ? Change::kTooFewRuns : comparison.change;
+  difference.is_large = comparison.is_large;
 }
 
 // The length of an unfinished outage is a lower bound, so it cannot show that nothing got worse.
@@ -101,6 +99,7 @@ void doubt_unfinished_outages(std::vector<Difference>& all) {
     if (!open.name.starts_with(kUnfinished)) continue;
     if (open.comparison) open.change = Change::kUndecided;
     open.comparison.reset();
+    open.is_large = false;
     for (Difference& one : all) {
       if (one.scenario != open.scenario || one.setup != open.setup ||
           !(kUnfinished + one.name + " ").starts_with(open.name + " "))
@@ -166,6 +165,7 @@ std::string comparison_text(const SampleComparison& comparison, const std::strin
   if (comparison.interval)
     text += fmt::format(" (interval {} to {})", with_sign(comparison.interval->least),
                         with_sign(comparison.interval->most));
+  if (comparison.tail_difference) text += "; the worst runs moved by " + with_sign(*comparison.tail_difference);
   if (comparison.runs_needed) text += fmt::format("; it needs about {} runs on each side", *comparison.runs_needed);
   return text;
 }
@@ -197,11 +197,6 @@ std::string PairedSetups::name(const std::string& scenario, const std::string& s
 bool Difference::was_compared() const {
   return change == Change::kSame || change == Change::kWorse || change == Change::kBetter ||
          change == Change::kUndecided;
-}
-
-std::size_t runs_per_side() {
-  static const std::size_t kNeeded = runs_needed(kChance);
-  return kNeeded;
 }
 
 std::size_t missing_runs(const std::vector<Difference>& all) {
@@ -236,11 +231,17 @@ std::vector<Difference> differences(const std::vector<Measured>& before, const s
   for (const Measured& one : before) figures[key_of(one)].before.push_back(&one);
   for (const Measured& one : after) figures[key_of(one)].after.push_back(&one);
   std::vector<Difference> all;
+  std::vector<SamplePair> samples;
   for (const auto& [key, sides] : figures) {
     const Measured& figure = *(sides.after.empty() ? sides.before : sides.after).front();
-    for (const auto& [versions, values] : by_versions(sides))
+    for (auto& [versions, values] : by_versions(sides)) {
       all.push_back(difference_of(figure, key[1] + versions, values));
+      values.unit = figure.unit;
+      samples.push_back(std::move(values));
+    }
   }
+  const std::vector<SampleComparison> comparisons = compare_samples(samples);
+  for (std::size_t i = 0; i < all.size(); ++i) add_comparison(comparisons[i], all[i]);
   doubt_unfinished_outages(all);
   return all;
 }

@@ -33,7 +33,8 @@ struct Measured {
 [[nodiscard]] std::vector<Measured> figures_of(const std::string& scenario, const matrix::Facts& facts,
                                                const std::string& setup = "");
 
-// "+2.3 s (interval +1.6 s to +3.4 s)", and the runs that an undecided comparison needs.
+// "+2.3 s (interval +1.6 s to +3.4 s)", a move of the tail, and the runs that an undecided
+// comparison needs.
 [[nodiscard]] std::string comparison_text(const SampleComparison& comparison, const std::string& unit);
 
 // Where each side ran a single variant of a setup, the two are compared even if they differ.
@@ -61,6 +62,7 @@ struct Difference {
   std::optional<SampleComparison> comparison = {};  // when both sides have the figure
   std::optional<Interval> range_before = {};        // from the least value to the greatest
   std::optional<Interval> range_after = {};
+  bool is_large = false;  // as in `comparison`, which an unfinished outage does not have
 
   // "vault-leader-killed (production.minimal.local.complete)"
   [[nodiscard]] std::string subject() const;
@@ -70,15 +72,17 @@ struct Difference {
   [[nodiscard]] std::string text() const;
 };
 
-// The number of runs that a comparison needs on each side.
-[[nodiscard]] std::size_t runs_per_side();
+// The runs that a comparison needs on each side. With fewer, the later runs of an unchanged figure are all worse than
+// the earlier ones more than once in a thousand.
+inline constexpr std::size_t kRunsPerSide = 7;
 
 // The runs that would have to be added to compare every figure that both sides have. One run measures all figures of
 // its scenario.
 [[nodiscard]] std::size_t missing_runs(const std::vector<Difference>& all);
 
 // One entry for each figure that either side has, by scenario, setup and name. Where a side ran several versions, each
-// later one is compared with its own earlier runs, or with all if it is new.
+// later one is compared with its own earlier runs, or with all if it is new. All figures share one chance of a false
+// alarm.
 [[nodiscard]] std::vector<Difference> differences(const std::vector<Measured>& before,
                                                   const std::vector<Measured>& after);
 

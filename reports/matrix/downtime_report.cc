@@ -156,6 +156,13 @@ std::vector<std::string> sentences(const DowntimeSummary& summary) {
     lines.push_back(fmt::format("{} compared with {}: {}, {}.", variant.label, summary.variants.front().label,
                                 to_string(variant.comparison->change), comparison_text(*variant.comparison, "s")));
   }
+  if (std::ranges::count_if(summary.variants, [](const VariantSummary& one) { return one.comparison.has_value(); }) >
+      1) {
+    lines.push_back(
+        fmt::format("The tests are corrected for their number: among identical variants, any one is called "
+                    "better or worse in at most {:g} % of measurements.",
+                    200 * kChance));
+  }
   if (std::ranges::any_of(summary.variants, [](const VariantSummary& one) { return one.never_ended > 0; }))
     lines.emplace_back("An outage that never ended counts until the end of the load. Raise `duration` to see its end.");
   return lines;

@@ -26,6 +26,16 @@ TEST(DowntimeReport, EveryFormatHasARowForEachSettingAndTheDifference) {
   EXPECT_EQ(to_json(matrix::matrix_result_from_json(written, "result.json").value()), written);
 }
 
+TEST(DowntimeReport, SeveralVariantsNeedStrongerEvidence) {
+  matrix::MatrixResult result = test_matrix(0);
+  add_repeats(result, "one", {1.1, 1.2, 1.3, 1.4});
+  add_repeats(result, "two", {1.5, 1.6, 1.7, 1.8});
+  EXPECT_THAT(downtime_for_terminal(result), HasSubstr("two compared with one: worse"));
+  add_repeats(result, "three", {1.1, 1.2, 1.3, 1.4});
+  EXPECT_THAT(downtime_for_terminal(result), AllOf(HasSubstr("two compared with one: undecided"),
+                                                   HasSubstr("about 5 runs"), HasSubstr("corrected for their number")));
+}
+
 TEST(DowntimeReport, DropsNoRun) {
   matrix::MatrixResult result = test_tuning();
   result.cases[0].attempts[0].status = matrix::Status::kInconclusive;

@@ -1,10 +1,11 @@
 // `chamber results compare` and `trend`: the figures and the failures of one set of runs against another.
+#include "matrix/measure/comparison.h"
+
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "matrix/measure/statistics.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/results/where.h"
@@ -90,30 +91,17 @@ Result<RunSet> load_side(Database& database, const Filter& filter, const std::st
               side);
 }
 
-// 100 for each run with this status and 0 for each other, so that the mean is a percentage.
-std::vector<double> hits_of(const std::vector<RunEnd>& ends, const std::string& status) {
-  std::vector<double> hits;
-  for (const RunEnd& end : ends) hits.push_back(end.status == status ? 100 : 0);
-  return hits;
+Count count_of(const std::vector<RunEnd>& ends, const std::string& status) {
+  return {static_cast<std::size_t>(std::ranges::count(ends, status, &RunEnd::status)), ends.size()};
 }
 
-double mean_of(const std::vector<double>& values) {
-  double sum = 0;
-  for (const double value : values) sum += value;
-  return values.empty() ? 0 : sum / static_cast<double>(values.size());
-}
-
-// A failure where there was none is worse however few runs there are. Any other rise needs the rank-sum test, and is
-// never called the same.
-Change change_in_failures(const std::vector<double>& before, const std::vector<double>& after) {
-  if (before.empty()) return Change::kOnlyAfter;
-  if (after.empty()) return Change::kOnlyBefore;
-  const double rise = mean_of(after) - mean_of(before);
-  if (rise > 0) {
-    return mean_of(before) <= 0 || higher_by_chance(before, after) < kChance ? Change::kWorse : Change::kTooFewRuns;
-  }
-  if (rise < 0) return higher_by_chance(after, before) < kChance ? Change::kBetter : Change::kTooFewRuns;
-  return Change::kSame;
+// A failure where there was none is worse however few runs there are.
+Change change_in_failures(Count before, Count after, std::size_t figures) {
+  if (before.all == 0) return Change::kOnlyAfter;
+  if (after.all == 0) return Change::kOnlyBefore;
+  if (before.some == 0 && after.some > 0) return Change::kWorse;
+  const Change change = compare_failures(before, after, figures);
+  return change == Change::kUndecided ? Change::kTooFewRuns : change;
 }
 
 std::string failures_text(const std::vector<RunEnd>& ends, const std::string& status) {
@@ -124,7 +112,7 @@ std::string failures_text(const std::vector<RunEnd>& ends, const std::string& st
 }
 
 // One entry for each scenario and each status other than "passed" that either side has: "failed runs".
-std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after) {
+std::vector<Compared> compare_statuses(const RunSet& before, const RunSet& after, std::size_t other_figures) {
   const PairedSetups paired(before.figures, after.figures);
   const auto shared = [&](const ScenarioAndSetup& own) {
     return ScenarioAndSetup(own.first, paired.name(own.first, own.second));
@@ -145,16 +133,16 @@ std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after
   std::vector<Compared> all;
   for (const auto& [scenario, status] : kinds) {
     const std::vector<RunEnd> ends = ends_of(after, scenario);
-    const std::vector<double> earlier = hits_of(ends_of(before, scenario), status);
-    const std::vector<double> later = hits_of(ends, status);
+    const Count earlier = count_of(ends_of(before, scenario), status);
+    const Count later = count_of(ends, status);
     all.push_back({{.scenario = scenario.first,
                     .name = status + " runs",
                     .unit = "%",
-                    .runs_before = earlier.size(),
-                    .runs_after = later.size(),
-                    .before = mean_of(earlier),
-                    .after = mean_of(later),
-                    .change = change_in_failures(earlier, later),
+                    .runs_before = earlier.all,
+                    .runs_after = later.all,
+                    .before = 100 * earlier.share(),
+                    .after = 100 * later.share(),
+                    .change = change_in_failures(earlier, later, kinds.size() + other_figures),
                     .setup = scenario.second},
                    failures_text(ends, status)});
   }
@@ -162,8 +150,9 @@ std::vector<Compared> compare_failures(const RunSet& before, const RunSet& after
 }
 
 std::vector<Compared> compare_runs(const RunSet& before, const RunSet& after) {
-  std::vector<Compared> all = compare_failures(before, after);
-  for (Difference& one : differences(before.figures, after.figures)) all.push_back({std::move(one)});
+  std::vector<Difference> figures = differences(before.figures, after.figures);
+  std::vector<Compared> all = compare_statuses(before, after, figures.size());
+  for (Difference& one : figures) all.push_back({std::move(one)});
   return all;
 }
 
@@ -229,7 +218,7 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
   std::stable_partition(all.begin(), all.end(),
                         [](const Compared& one) { return one.difference.change == Change::kWorse; });
   Answer answer{{"scenario", "setup", "figure", "unit", "before", "after", "change", "difference", "interval",
-                 "range before", "range after", "runs before", "runs after", "runs needed", "why"},
+                 "range before", "range after", "runs before", "runs after", "runs needed", "why", "tail difference"},
                 {}};
   for (const auto& [one, why] : all) {
     const SampleComparison compared = one.comparison.value_or(SampleComparison());
@@ -238,7 +227,8 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
                            one.comparison ? json(rounded(compared.difference)) : json(),
                            interval_json(compared.interval), interval_json(one.range_before),
                            interval_json(one.range_after), one.runs_before, one.runs_after,
-                           compared.runs_needed ? json(*compared.runs_needed) : json(), why});
+                           compared.runs_needed ? json(*compared.runs_needed) : json(), why,
+                           compared.tail_difference ? json(rounded(*compared.tail_difference)) : json()});
   }
   answer.remark = summary_of(all);
   if (const std::string changes = version_changes(earlier.versions, later.versions); !changes.empty()) {

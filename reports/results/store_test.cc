@@ -149,6 +149,28 @@ TEST_F(ResultStore, CompareNamesWhatItCouldNotCompare) {
   EXPECT_EQ(answer.remark, "1 of 3 figures worse; 1 with too few runs (12 runs missing); 1 measured on one side only");
 }
 
+TEST_F(ResultStore, FailuresGetAnExactTest) {
+  Store kept = store();
+  const auto add = [&](const std::string& release, int failed, int all) {
+    for (int i = 0; i < all; ++i) {
+      KeptRun one = run(release + std::to_string(i), release, 1);
+      if (i < failed) one.status = "failed";
+      ASSERT_TRUE(kept.add({one}));
+    }
+  };
+  add("v1", 1, 100);
+  add("v2", 2, 10);
+  add("v3", 0, 70);
+  add("v4", 5, 10);
+  const auto change = [&](const char* before, const char* after) {
+    return json_of(kept.compare(before, after, {}).value())[0]["change"];
+  };
+  EXPECT_EQ(change("v1", "v2"), "too few runs");
+  EXPECT_EQ(change("v2", "v3"), "too few runs");
+  EXPECT_EQ(change("v1", "v4"), "worse");
+  EXPECT_EQ(change("v4", "v3"), "better");
+}
+
 TEST_F(ResultStore, NewerTablesAreRefused) {
   static_cast<void>(store());
   ASSERT_TRUE(open_database(folder_).value()->run("INSERT INTO chamber_schema VALUES (99)"));
