@@ -129,6 +129,16 @@ TEST(NamedEvents, PatronisProgressLinesAreNoStart) {
   EXPECT_FALSE(is("postgres.rewind_started", "INFO: running pg_rewind from postgres-1 in progress"));
   EXPECT_TRUE(is("postgres.crash_recovery_started", "INFO: doing crash recovery in a single user mode"));
   EXPECT_FALSE(is("postgres.crash_recovery_started", "INFO: doing crash recovery in a single user mode in progress"));
+  EXPECT_TRUE(is("postgres.base_backup_started", "INFO: Removing data directory: /node/data/postgres"));
+}
+
+TEST(NamedEvents, AnIncompleteHealingHasNotFinished) {
+  const language::EventSpec& finished = *language::standard_vocabulary().event("objectstore.healing_finished");
+  for (const char* const end : {"is finished (healed: 9, skipped: 0).", "is complete, retried 1 times (healed: 9"})
+    EXPECT_TRUE(line_announces(std::string("Healing of drive '/node/data' ") + end, finished)) << end;
+  for (const char* const end :
+       {"is incomplete, retrying 1st time", "failed (healed: 9", "on 1st pool already in progress"})
+    EXPECT_FALSE(line_announces(std::string("Healing of drive '/node/data' ") + end, finished)) << end;
 }
 
 }  // namespace
