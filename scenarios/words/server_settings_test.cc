@@ -80,6 +80,42 @@ TEST(ServerSettings, MistakesForPostgresPointAtTheMap) {
   }
 }
 
+TEST(ServerSettings, PatronisSlotsPassUnlessItWouldIgnoreThem) {
+  const std::string logical = "patroni_config: {slots: {a: {type: logical, database: postgres, plugin: pgoutput}}}";
+  for (const auto& [written, message] : std::map<std::string, std::string>{
+           {logical + ", parameters: {wal_level: logical}", "accepted"},
+           {logical, "slots.a needs `parameters: {wal_level: logical}`"},
+           {"patroni_config: {slots: {a: {type: physical}}, ignore_slots: [{name: b}]}", "accepted"},
+           {"patroni_config: {slots: {a: {type: logical}}}", "needs both `database` and `plugin`"},
+           {"patroni_config: {slots: {a: {typ: physical}}}", "did you mean \"type\"?"},
+           {"patroni_config: {slots: {a: {}}}", "slots.a must be a map"},
+           {"patroni_config: {slots: [a]}", "slots must be a map"},
+           {"patroni_config: {slots: {My-Slot: {type: physical}}}", "is not the name of a slot"},
+           {"patroni_config: {slots: {a: {type: physical}}, postgresql: {use_slots: false}}", "has no effect"},
+           {"patroni_config: {slot: {a: {type: physical}}}", "is not a supported key"},
+           {"patroni_config: {ignore_slots: {name: b}}", "must be a list"},
+           {"patroni_config: {member_slots_ttl: 30min}, patroni: 4.0.0", "accepted"},
+           {"patroni_config: {member_slots_ttl: 30m}, patroni: 4.0.0", "such as 30min"},
+           {"patroni_config: {member_slots_ttl: 0}, patroni: 3.3.0", "needs Patroni 4.0"},
+           {"patroni_config: {postgresql: {recovery_conf: {recovery_min_apply_delay: 1s}}}", "accepted"},
+           {"patroni_config: {standby_cluster: {host: a}}", "is not supported; remove it"},
+           {"patroni_config: {pause: true}", "patronictl pause"}}) {
+    EXPECT_THAT(refusal_of(written), testing::HasSubstr(message)) << written;
+  }
+}
+
+TEST(ServerSettings, MistakesForPgBackRest) {
+  EXPECT_THAT(refusal_of("pgbackrest_config: {process-max: 2}"), testing::HasSubstr("write `backups: true`"));
+  for (const auto& [written, message] :
+       std::map<std::string, std::string>{{"archive-push-queue-max: 64MB, start-fast: false", "accepted"},
+                                          {"repo1-path: /x", "pgbackrest_config.repo1-path is set by chamber"},
+                                          {"repo2-path: /x", "is not supported"},
+                                          {"global: {process-max: 2}", "without a section"},
+                                          {"compress-type: '{{ env 1 }}'", "without braces"}}) {
+    EXPECT_THAT(refusal_of("backups: true, pgbackrest_config: {" + written + "}"), testing::HasSubstr(message));
+  }
+}
+
 TEST(ServerSettings, QuorumModeAndTagsExcuseNoLoss) {
   for (const char* const setting : {"patroni_config.synchronous_mode=quorum", "patroni_config.synchronous_node_count=2",
                                     "tags.postgres-1.nosync=true"})
@@ -128,7 +164,7 @@ TEST(ServerSettings, MistakesForVaultPointAtTheMap) {
   EXPECT_EQ(refusal_of("fsync: true", "{config: {api_addr: x}}"),
             "own.yaml:9:19: config.api_addr is set by chamber; remove it");
   for (const auto& [written, message] : std::map<std::string, std::string>{
-           {"{listener: {tcp: {tls_disable: true}}}", "is set by chamber"},
+           {"{listener: {tcp: {tls_disable: true}}}", "is not supported; remove it"},
            {"{storage: {raft: {trailing_log: 1}}}", "did you mean \"trailing_logs\"?"},
            {"{storage: {consul: {path: x}}}", "is not supported"},
            {"{storage: {raft: {performance_multiplier: 11}}}", "from 1 to 10"},
