@@ -6,6 +6,7 @@
 #include "fixtures/broken/breakages.h"
 #include "harness/check/verdict.h"
 #include "harness/document/parse.h"
+#include "harness/document/suggest/near_words.h"
 #include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/extends.h"
 #include "scenarios/language/validate.h"
@@ -58,6 +59,23 @@ Shape<LoadEntry> load_shape(const Vocabulary& vocabulary) {
                                             [](const LoadEntry& entry) { return *entry.workload; });
 }
 
+// There are too many faults and actions to list them in a message.
+Shape<FaultEntry> with_advice_for_do(const Shape<FaultEntry>& shape, const Vocabulary& vocabulary) {
+  std::vector<std::string> names;
+  for (const FaultSpec& spec : vocabulary.faults) names.push_back(spec.name);
+  const auto read = [shape, names](const Node& node, Mistakes& mistakes) -> std::optional<FaultEntry> {
+    const Node* const word = node.kind == Node::Kind::kMap ? node.find("do") : nullptr;
+    if (word == nullptr || word->kind != Node::Kind::kScalar || std::ranges::count(names, word->text) > 0)
+      return shape.read(node, mistakes);
+    const std::string near = document::suggest_near_words(word->text, names);
+    mistakes.add(word->source, fmt::format("{} is not a valid value of \"do\"{} `chamber list faults` lists them, and "
+                                           "`do: run` runs a command of your own",
+                                           document::quote(word->text), near.empty() ? ";" : near));
+    return std::nullopt;
+  };
+  return {shape.what(), shape.schema(), read, [shape](const FaultEntry& entry) { return shape.write(entry); }};
+}
+
 Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
   std::vector<Case<FaultEntry>> cases;
   TriggerKeys trigger_keys(vocabulary);
@@ -85,8 +103,9 @@ Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
     trigger_keys.add_to(object, spec);
     cases.push_back({spec.name, object});
   }
-  return document::case_by_value<FaultEntry>("a fault", "do", std::move(cases),
-                                             [](const FaultEntry& entry) { return *entry.kind; });
+  const auto kind_of = [](const FaultEntry& entry) { return *entry.kind; };
+  return with_advice_for_do(document::case_by_value<FaultEntry>("a fault", "do", std::move(cases), kind_of),
+                            vocabulary);
 }
 
 Shape<std::string> test_name_shape(const Vocabulary& vocabulary) {

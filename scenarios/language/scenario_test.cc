@@ -89,7 +89,11 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
   EXPECT_EQ(complaint({.load = "{workload: vault.register}"}),
             "x.yaml:4:7: expected a list of load entries, found a map");
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kil, target: vault.leader, for: 1s}]"}),
-            "x.yaml:5:23: \"kil\" is not a valid value of \"do\"; did you mean \"kill\"?");
+            "x.yaml:5:23: \"kil\" is not a valid value of \"do\"; did you mean \"kill\"? `chamber list faults` lists "
+            "them, and `do: run` runs a command of your own");
+  EXPECT_NE(complaint({.faults = "[{at: 1s, do: restart_server}]"}).find("did you mean \"restart\""),
+            std::string::npos);
+  EXPECT_EQ(complaint({.faults = "[{at: 1s, do: vacuum}]"}).find("kill"), std::string::npos);
   EXPECT_EQ(complaint({.faults = "[{at: 1s, do: kill, target: vault.leadr}]"}),
             "x.yaml:5:10: a fault of kill needs the key \"for\": The duration, after which the fault is removed.\n"
             "x.yaml:5:37: \"vault.leadr\" is not a target; did you mean \"vault.leader\"?");
