@@ -110,7 +110,12 @@ CheckResult judge_comparison(const History& history, const ReplicaComparison& co
     const auto& [node, error] = *key.errors.begin();
     const std::string finding = fmt::format("{} could not read {}: {}", node, key.name, error);
     add_finding(result, finding);
-    if (doubt.empty() && !key.values.empty()) doubt = finding;
+    if (!doubt.empty()) continue;
+    if (!key.values.empty()) {
+      doubt = "other nodes answered, but " + finding;
+    } else if (compared > 0) {
+      doubt = "no node returned a key, although they returned others; " + finding;
+    }
   }
   for (const std::string& line : comparison.left_out) add_finding(result, line);
   if (differing > 0) {
@@ -121,10 +126,14 @@ CheckResult judge_comparison(const History& history, const ReplicaComparison& co
     result.judgement = Judgement::kFail;
     result.summary = result.violations.front().detail;
   } else if (!doubt.empty()) {
-    result.summary = "other nodes answered, but " + doubt;
+    result.summary = doubt;
   } else if (compared == 0) {
     result.summary = "nothing was compared" + (result.evidence.empty() ? "" : ": " + result.evidence.front());
     result.not_enforced = "chamber could not read its keys on two healthy nodes";
+  } else if (changed == 0) {
+    result.summary =
+        fmt::format("{} nodes agree on {} keys, but no copy could have been stale", nodes.size(), compared);
+    result.not_enforced = "no change of its keys was acknowledged during or after a fault";
   } else {
     result.judgement = Judgement::kPass;
     result.summary = fmt::format("{} nodes agree on {} keys, of which {} changed during or after a fault", nodes.size(),
@@ -136,7 +145,7 @@ CheckResult judge_comparison(const History& history, const ReplicaComparison& co
 }  // namespace
 
 bool ComparedKey::is_settled() const {
-  return values.empty() || (errors.empty() && nodes_by_value(*this).size() == 1);
+  return errors.empty() && nodes_by_value(*this).size() <= 1;
 }
 
 std::string replicas_check_name(const std::string& subject) {

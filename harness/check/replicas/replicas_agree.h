@@ -25,7 +25,7 @@ struct ComparedKey {
   std::map<std::string, ReplicaValue> values = {};  // by node
   std::map<std::string, std::string> errors = {};   // of the other nodes
 
-  // Every node gave the same value, or none answered.
+  // Every node gave the same value.
   [[nodiscard]] bool is_settled() const;
 };
 

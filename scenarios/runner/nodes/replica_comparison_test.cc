@@ -24,6 +24,7 @@ class CachingReplicas final : public ReplicaStore {
   Result<ReplicaReader> reader(const std::string& node, Deadline /*deadline*/) override {
     return ReplicaReader([this, node](std::size_t key, Deadline) -> Result<ReplicaValue> {
       const std::lock_guard lock(mutex_);
+      if (has_deleted && unreadable.contains(key)) return fail(ErrorKind::kUnavailable, "status 503");
       if (node != "c" || cache_.emplace(key, data_[key]).second) return data_[key];
       return answer(cache_.at(key), data_[key]);
     });
@@ -39,6 +40,7 @@ class CachingReplicas final : public ReplicaStore {
 
   Answer answer = [](ReplicaValue cached, ReplicaValue) { return cached; };
   bool acknowledges_deletes = true;
+  std::set<std::size_t> unreadable;  // on every node, after the changes
   std::atomic<bool> has_deleted = false;
 
  private:
@@ -109,6 +111,19 @@ TEST_F(ReplicasAgree, AHealthyNodeThatDoesNotAnswerIsNoPass) {
   EXPECT_EQ(found.not_enforced, "");
 }
 
+TEST_F(ReplicasAgree, AKeyThatNoNodeCanReadIsNoPass) {
+  store_->answer = [](ReplicaValue, ReplicaValue current) { return current; };
+  store_->unreadable = {0};
+  const CheckResult found = compare();
+  EXPECT_EQ(found.judgement, Judgement::kInconclusive);
+  EXPECT_EQ(found.not_enforced, "");
+}
+
+TEST_F(ReplicasAgree, UnreadableKeysDoNotHideAStaleOne) {
+  store_->unreadable = {0, 1, 3, 4, 5};  // key 2 is stale
+  EXPECT_EQ(compare().judgement, Judgement::kFail);
+}
+
 TEST_F(ReplicasAgree, AValueThatNobodyWroteIsWrongData) {
   store_->answer = [](ReplicaValue, ReplicaValue) { return ReplicaValue(-1); };
   EXPECT_EQ(compare().violations.at(0).type, ViolationClass::kWrongData);
@@ -121,6 +136,15 @@ TEST(ReplicasNote, ADamagedValueFailsAlthoughAllNodesReturnIt) {
   const CheckResult found = replicas_agree_check("kv").run(history);
   EXPECT_EQ(found.judgement, Judgement::kFail);
   EXPECT_EQ(found.violations.at(0).type, ViolationClass::kWrongData);
+}
+
+TEST(ReplicasNote, KeysThatNeverChangedProveNothing) {
+  const ComparedKey key{.name = "key 0", .before = 1, .after = 1, .values = {{"a", 1}, {"b", 1}}};
+  History history;
+  history.events.push_back({{}, EventKind::kNote, replicas_check_name("kv"), replicas_note({.keys = {key}})});
+  const CheckResult found = replicas_agree_check("kv").run(history);
+  EXPECT_EQ(found.judgement, Judgement::kInconclusive);
+  EXPECT_NE(found.not_enforced, "");
 }
 
 TEST(StandbyReads, NeedOpenBaoAndStillForbidLostWrites) {
