@@ -16,7 +16,16 @@ bool stops_server(const language::FaultEffects& effects) {
   return effects.ends_processes || effects.freezes || effects.occupies == "seal";
 }
 
+// The node runs and its links stay up, as with `delay`.
+bool only_slows_links(const language::FaultEffects& effects) {
+  return effects.on_links && !effects.silences;
+}
+
 }  // namespace
+
+bool NodeStates::Node::is_hindered_by(const language::FaultEffects& effects) const {
+  return !is_rebuilding || !only_slows_links(effects);
+}
 
 NodeStates::NodeStates(Substrate& substrate, std::optional<Tolerance> tolerance, Recover recover)
     : substrate_(substrate), tolerance_(std::move(tolerance)), recover_(std::move(recover)) {
@@ -67,7 +76,10 @@ std::vector<std::string> NodeStates::end(std::size_t fault, const std::vector<st
   for (auto& [name, node] : nodes_) {
     const bool was_restarted = std::ranges::count(restarted, name) > 0;
     node.needs_recovery = node.needs_recovery || was_restarted;
-    if ((node.faults.erase(fault) > 0 || was_restarted) && node.needs_recovery) outcomes.try_emplace(name);
+    const auto ended = node.faults.extract(fault);
+    if (ended && was_restarted && ended.mapped().erases_data) node.is_rebuilding = true;
+    if (node.needs_recovery && (was_restarted || (ended && node.is_hindered_by(ended.mapped()))))
+      outcomes.try_emplace(name);
   }
   lock.unlock();
   // All at once: a node whose quorum is down with it cannot recover before the others do.
@@ -86,7 +98,7 @@ Result<void> NodeStates::recover(const std::string& name, const std::stop_token&
   std::unique_lock lock(mutex_);
   Node& node = nodes_.at(name);
   if (std::ranges::any_of(node.faults, [](const auto& other) { return stops_server(other.second); })) return {};
-  // The time to recover counts from the end of the last fault.
+  // The time to recover counts from the end of the last fault that hinders it.
   std::stop_source own;
   std::exchange(node.recovery, own).request_stop();
   lock.unlock();
@@ -94,8 +106,11 @@ Result<void> NodeStates::recover(const std::string& name, const std::stop_token&
   Result<void> recovered = recover_(name, own.get_token());
   const bool is_held = substrate_.processes().is_held(name);
   lock.lock();
-  if (own.stop_requested() || (!recovered && (is_held || !node.faults.empty()))) return {};
+  const bool is_hindered =
+      std::ranges::any_of(node.faults, [&node](const auto& other) { return node.is_hindered_by(other.second); });
+  if (own.stop_requested() || (!recovered && (is_held || is_hindered))) return {};
   node.needs_recovery = false;
+  node.is_rebuilding = false;
   node.is_given_up = !recovered;
   if (node.is_given_up && tolerance_)
     retries_.emplace_back([this, name](const std::stop_token& ended) { retry_recovery(name, ended); });

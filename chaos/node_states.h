@@ -50,10 +50,13 @@ class NodeStates {
     std::string component;
     std::map<std::size_t, language::FaultEffects> faults;
     bool needs_recovery = false;
+    bool is_rebuilding = false;  // its recovery is from lost data, with the limit that the scenario gave it
     bool is_given_up = false;
     bool stays_affected = false;
     std::stop_source recovery;
 
+    // Such a fault excuses a recovery that fails, and its end starts a new one.
+    [[nodiscard]] bool is_hindered_by(const language::FaultEffects& effects) const;
     [[nodiscard]] bool is_affected() const {
       return !faults.empty() || needs_recovery || is_given_up || stays_affected;
     }

@@ -130,6 +130,23 @@ TEST_F(WipeFaults, ANodeThatDoesNotCatchUpInItsTimeHasNotRecovered) {
   EXPECT_THAT(end(0), testing::ElementsAre(testing::HasSubstr("9 Raft entries behind")));
 }
 
+TEST_F(WipeFaults, ASlowLinkNeitherExcusesARebuildNorStartsItAgain) {
+  cluster().health = fail(ErrorKind::kUnavailable, "it is no voter");
+  for (const std::size_t index : {1U, 2U}) ASSERT_TRUE(states_->begin(index, {"vault-0"}, effects_of("delay")));
+  begin(0, "replace");
+  cluster().during_rejoin = [this] { EXPECT_THAT(states_->end(1, {}, {}), testing::IsEmpty()); };
+  EXPECT_THAT(end(0), testing::ElementsAre(testing::HasSubstr("no voter")));
+  EXPECT_THAT(cluster().steps, testing::ElementsAre("remove", "rejoin"));
+}
+
+TEST_F(WipeFaults, APartitionPostponesTheRebuildsLimit) {
+  cluster().health = fail(ErrorKind::kUnavailable, "it is no voter");
+  ASSERT_TRUE(states_->begin(1, {"vault-0"}, effects_of("partition")));
+  begin(0, "replace");
+  EXPECT_THAT(end(0), testing::IsEmpty());
+  EXPECT_THAT(states_->end(1, {}, {}), testing::ElementsAre(testing::HasSubstr("no voter")));
+}
+
 TEST_F(WipeFaults, ANodeCountsAsLostUntilItHasCaughtUp) {
   states_ = states_with(NodeStates::Tolerance{{"vault", 1}});
   begin(0, "replace");
