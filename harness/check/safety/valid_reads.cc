@@ -21,9 +21,14 @@ class ReadValidation {
     result_.check = "valid_reads " + workload;
     for (const Operation* operation : operations_of(history_, workload)) {
       const std::string_view error = history_.name(operation->error);
-      if (error != kTornObject && error != kNoNumber) continue;
+      if (error != kTornObject && error != kNoNumber && error != kListOutOfOrder) continue;
       ++result_.operations;
-      reject("corrupt", *operation);
+      const auto pair = history_.payload_of(*operation);
+      reject(error == kListOutOfOrder && pair.size() == 2
+                 ? fmt::format("{} comes after {}, which was appended later or followed it in an earlier read",
+                               history_.value_text(pair[1]), history_.value_text(pair[0]))
+                 : "corrupt",
+             *operation);
     }
     for (const auto& [key, record] : records_by_key(history_, workload)) {
       result_.operations += record.reads.size();
