@@ -24,6 +24,8 @@ constexpr Duration kPatience = std::chrono::seconds(15);
 constexpr Duration kLook = milliseconds(200);
 // Asking the servers for a role takes time, so that starts this long before `after` is over.
 constexpr Duration kResolvedAhead = milliseconds(200);
+// A fault that gets its nodes more than this after its event and `after` has missed the moment.
+constexpr Duration kEventMoment = std::chrono::seconds(1);
 // A guard admits a fault at most so long before its start.
 constexpr Duration kAdmittedAhead = std::chrono::seconds(5);
 
@@ -286,6 +288,14 @@ Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::si
     recorder_.event(EventKind::kNote, "skipped " + entry.name(), chosen.error().message());
     tell(fmt::format("skipped {}: {}", entry.name(), chosen.error().message()));
     return {};
+  }
+  if (const Duration late = cue.event ? now() - cue.event->seen - entry.delay() : Duration();
+      chosen && late > kEventMoment) {
+    const std::string text = fmt::format(
+        "{} came, but {} had to wait {} for its target; use a target that exists at that moment, or add `after`",
+        language::to_text(**entry.when), entry.name(), human(late));
+    recorder_.event(EventKind::kNote, kEventMissedNote, text);
+    tell(text);
   }
   return inject(index, admit(entry, std::move(chosen), latest_start(entry)), context_, cue);
 }

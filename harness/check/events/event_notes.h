@@ -22,7 +22,7 @@ inline constexpr const char* kEventsSeenCheck = "events seen";
 // The delays of those notes, in their order.
 [[nodiscard]] std::vector<Duration> event_delays(const History& history);
 
-// Inconclusive if an event that a fault waited for did not come.
+// Inconclusive if an event that a fault waited for did not come, or if the fault could not follow it in time.
 [[nodiscard]] CheckResult check_events_seen(const History& history);
 
 }  // namespace chamber

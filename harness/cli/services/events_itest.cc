@@ -39,6 +39,15 @@ TEST_F(FaultEventTest, FaultsFollowALogLineAndEachOther) {
   EXPECT_GE(event_delays(history).at(0), milliseconds(300));
 }
 
+TEST_F(FaultEventTest, AFaultThatWaitsForItsTargetHasMissedTheEvent) {
+  const Ended ended =
+      run_faults("7s",
+                 "{at: 0s, as: a, when: {log: GET /up, on: web-0}, within: 1s, do: wipe, target: web-0, for: 2s},"
+                 "{at: 0s, when: {start_of: a}, within: 5s, do: wipe, target: web-0, for: 300ms}");
+  EXPECT_EQ(judgement_of("events seen"), "inconclusive") << ended.out << ended.err;
+  EXPECT_THAT(ended.out, testing::HasSubstr("had to wait"));
+}
+
 TEST_F(FaultEventTest, AMissedEventIsInconclusiveAndNamed) {
   for (const std::string keys : {"within: 300ms, when", "until"}) {
     const Ended ended =
