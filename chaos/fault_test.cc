@@ -134,7 +134,7 @@ TEST_F(FaultTest, ADiskIsHurtUntilTheEnd) {
     EXPECT_FALSE(substrate_.fake_disks.lasts) << kind;
     EXPECT_EQ(fault->restarted(), std::vector<std::string>{"vault-0"});
     EXPECT_EQ(fault->findings().empty(), !trouble.contains("how")) << kind;
-    for (const Finding& finding : fault->findings()) EXPECT_TRUE(finding.held) << finding.seen;
+    for (const CheckedGuarantee& finding : fault->findings()) EXPECT_TRUE(finding.held) << finding.seen;
     substrate_.fake_disks.effective = false;
     EXPECT_FALSE(fault->prove({})) << kind << " hurts nobody";
     ASSERT_TRUE(fault->undo());

@@ -90,7 +90,7 @@ class DiskFault final : public NodeFault {
   [[nodiscard]] std::vector<std::string> restarted() const override { return request_.targets; }
 
   // Whoever keeps copies can mend what he finds. Most servers keep none on their disks, and only say that it is wrong.
-  [[nodiscard]] std::vector<Finding> findings() const override {
+  [[nodiscard]] std::vector<CheckedGuarantee> findings() const override {
     if (damaged_ == 0) return {};  // no read met a damaged page, so there was nothing to repair
     // Not each: what nobody looks at in a page is not found.
     return {{fmt::format("four in five damaged pages that were read are written anew within {}", human(kMendedWithin)),

@@ -103,7 +103,7 @@ class EvictPod final : public PodFault {
  public:
   using PodFault::PodFault;
 
-  [[nodiscard]] std::vector<Finding> findings() const override {
+  [[nodiscard]] std::vector<CheckedGuarantee> findings() const override {
     const auto went = std::count_if(all().begin(), all().end(), [](const Gone& pod) { return pod.goes; });
     return {{"no more pods are evicted than the PodDisruptionBudget lets go", went <= may_go_,
              fmt::format("{} of {} went, {} might", went, all().size(), may_go_)}};
@@ -186,8 +186,8 @@ class Drain final : public Cordon {
     return Cordon::undo();
   }
 
-  [[nodiscard]] std::vector<Finding> findings() const override {
-    std::vector<Finding> all_findings;
+  [[nodiscard]] std::vector<CheckedGuarantee> findings() const override {
+    std::vector<CheckedGuarantee> all_findings;
     for (const auto& [component, allowed] : may_go_) {
       int went = 0;
       std::string later;

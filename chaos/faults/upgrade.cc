@@ -56,7 +56,7 @@ class UpgradeFault final : public NodeFault {
     return exchange([this](const std::string& node) { return servers_.at(node).arguments.front(); });
   }
 
-  [[nodiscard]] std::vector<Finding> findings() const override {
+  [[nodiscard]] std::vector<CheckedGuarantee> findings() const override {
     return {{"each node works again before the next one follows", problem_.empty(),
              problem_.empty() ? fmt::format("{} did", fmt::join(request_.targets, ", ")) : problem_}};
   }

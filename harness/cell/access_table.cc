@@ -35,7 +35,7 @@ std::string AccessTable::table() const {
   return text;
 }
 
-Finding AccessTable::finding(std::string promise) const {
+CheckedGuarantee AccessTable::finding(std::string promise) const {
   if (!wrong_.empty()) return {std::move(promise), false, fmt::format("{}{}", fmt::join(wrong_, "; "), table())};
   return {std::move(promise), allowed_ > 0 && allowed_ < attempts_,
           fmt::format("{} attempts were let through and {} refused{}", allowed_, attempts_ - allowed_, table())};

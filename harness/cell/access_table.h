@@ -15,7 +15,7 @@ class AccessTable {
   void add(const std::string& who, const std::string& what, bool may, bool got);
   [[nodiscard]] std::size_t attempts() const { return attempts_; }
   // Held when each got at all that it may and at nothing else, and there were attempts of both sorts. With the table.
-  [[nodiscard]] Finding finding(std::string promise) const;
+  [[nodiscard]] CheckedGuarantee finding(std::string promise) const;
 
  private:
   struct Pair {

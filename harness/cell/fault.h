@@ -14,7 +14,7 @@ namespace chamber {
 
 // What a fault found out about a promise while it was at work: {"two shares do not unseal", true, "vault-0 stayed
 // sealed"}. Goes into the history, where the check `upheld` judges it.
-struct Finding {
+struct CheckedGuarantee {
   std::string promise;
   bool held = false;
   std::string seen;  // what was seen, either way; further lines that begin with "| " are a table in reports
@@ -41,7 +41,7 @@ class Fault {
   // Asked after undo().
   [[nodiscard]] virtual std::vector<std::string> restarted() const { return {}; }
   // Asked once, after undo().
-  [[nodiscard]] virtual std::vector<Finding> findings() const { return {}; }
+  [[nodiscard]] virtual std::vector<CheckedGuarantee> findings() const { return {}; }
 };
 
 }  // namespace chamber

@@ -24,13 +24,13 @@ class Inquiry : public Fault {
     return proof_;
   }
   Result<void> undo() final { return {}; }
-  [[nodiscard]] std::vector<Finding> findings() const final { return findings_; }
+  [[nodiscard]] std::vector<CheckedGuarantee> findings() const final { return findings_; }
 
  protected:
   // Returns the proof: what was done, as it was measured.
   virtual Result<std::string> inquire() = 0;
 
-  void found(Finding finding) { findings_.push_back(std::move(finding)); }
+  void found(CheckedGuarantee finding) { findings_.push_back(std::move(finding)); }
   // Held when there is a value, which says what was seen.
   void found(std::string promise, const Result<std::string>& seen) {
     found({std::move(promise), seen.ok(), seen ? *seen : seen.error().message()});
@@ -42,7 +42,7 @@ class Inquiry : public Fault {
  private:
   ActionRequest request_;
   std::string proof_;
-  std::vector<Finding> findings_;
+  std::vector<CheckedGuarantee> findings_;
 };
 
 }  // namespace chamber

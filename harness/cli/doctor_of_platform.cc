@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <span>
 
-#include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/kubernetes/discovery/inspection.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"

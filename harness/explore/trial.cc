@@ -111,7 +111,7 @@ bool is_part_of(std::vector<std::string> part, std::vector<std::string> whole) {
   return std::ranges::includes(whole, part);
 }
 
-std::string Symptom::group() const {
+std::string TrialSymptom::group() const {
   std::string key = fmt::format("{} {} {} {}", static_cast<int>(kind), subject, type, role);
   // Nodes, times and positions differ from run to run.
   std::istringstream words(first_error);
@@ -143,7 +143,7 @@ const document::Shape<Trial>& trial_shape() {
   return shape;
 }
 
-const document::Shape<Symptom>& symptom_shape() {
+const document::Shape<TrialSymptom>& symptom_shape() {
   static const auto kind = document::choice<SymptomKind>(
       "a kind of symptom", {{"data", SymptomKind::kData, "Clients saw lost or wrong data."},
                             {"replicas", SymptomKind::kReplicas, "Replicas disagree."},
@@ -151,17 +151,18 @@ const document::Shape<Symptom>& symptom_shape() {
                             {"crash", SymptomKind::kCrash, "A server crashed."},
                             {"unhealthy", SymptomKind::kUnhealthy, "A node never recovered."},
                             {"downtime", SymptomKind::kDowntime, "Service did not return in time."}});
-  static const auto shape = document::define<Symptom>(
-      "symptom", document::Object<Symptom>("a symptom")
-                     .required("kind", &Symptom::kind, kind, "")
-                     .required("check", &Symptom::check, document::any_text(), "")
-                     .required("subject", &Symptom::subject, document::any_text(), "A load, action or component.")
-                     .required("class", &Symptom::type, document::any_text(), "The violation's class.")
-                     .required("role", &Symptom::role, document::any_text(), "The node's role when the load began.")
-                     .required("first_error", &Symptom::first_error, document::any_text(), "Of that node.")
-                     .required("summary", &Symptom::summary, document::any_text(), "")
-                     .required("within_limit", &Symptom::within_limit, document::flag(),
-                               "Downtime outlasted the load, but not its limit."));
+  static const auto shape = document::define<TrialSymptom>(
+      "symptom",
+      document::Object<TrialSymptom>("a symptom")
+          .required("kind", &TrialSymptom::kind, kind, "")
+          .required("check", &TrialSymptom::check, document::any_text(), "")
+          .required("subject", &TrialSymptom::subject, document::any_text(), "A load, action or component.")
+          .required("class", &TrialSymptom::type, document::any_text(), "The violation's class.")
+          .required("role", &TrialSymptom::role, document::any_text(), "The node's role when the load began.")
+          .required("first_error", &TrialSymptom::first_error, document::any_text(), "Of that node.")
+          .required("summary", &TrialSymptom::summary, document::any_text(), "")
+          .required("within_limit", &TrialSymptom::within_limit, document::flag(),
+                    "Downtime outlasted the load, but not its limit."));
   return shape;
 }
 

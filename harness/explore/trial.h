@@ -49,7 +49,7 @@ struct Trial {
 enum class SymptomKind : std::uint8_t { kData, kReplicas, kGuarantee, kCrash, kUnhealthy, kDowntime };
 
 // A violation that can be a finding.
-struct Symptom {
+struct TrialSymptom {
   SymptomKind kind = SymptomKind::kData;
   std::string check = {};
   std::string subject = {};  // a load, an action or a component
@@ -60,7 +60,7 @@ struct Symptom {
   bool within_limit = false;  // downtime that outlasted the load, but not yet its limit
 
   // One defect shows in different checks and classes from run to run.
-  [[nodiscard]] bool is_like(const Symptom& other) const { return kind == other.kind && subject == other.subject; }
+  [[nodiscard]] bool is_like(const TrialSymptom& other) const { return kind == other.kind && subject == other.subject; }
   // The same for symptoms that are one finding.
   [[nodiscard]] std::string group() const;
 };
@@ -76,7 +76,7 @@ enum class Ending : std::uint8_t { kPassed, kFailed, kExplained, kInconclusive, 
 struct TrialResult {
   Ending ending = Ending::kPassed;
   std::string why = {};                     // it did not pass
-  std::vector<Symptom> symptoms = {};       // the gravest first; not empty with kFailed
+  std::vector<TrialSymptom> symptoms = {};  // the gravest first; not empty with kFailed
   std::vector<std::string> explained = {};  // the known defects and documented behaviours that it showed
   std::vector<SeenEvent> events = {};
   std::vector<std::string> versions = {};
@@ -114,7 +114,7 @@ using Records = std::vector<Record>;
 [[nodiscard]] std::string name_of(Stage stage);
 [[nodiscard]] std::string name_of(Ending ending);
 [[nodiscard]] const document::Shape<Trial>& trial_shape();
-[[nodiscard]] const document::Shape<Symptom>& symptom_shape();
+[[nodiscard]] const document::Shape<TrialSymptom>& symptom_shape();
 [[nodiscard]] const document::Shape<Record>& record_shape();
 
 }  // namespace chamber::explore

@@ -82,8 +82,8 @@ void FaultInjection::not_completed(const Fault& fault, const Error& why, Instant
   not_done(why, started, may_be_done);
   if (find_fault(*entry_.kind) != nullptr || request_.stop.stop_requested()) return;
   // A violation that an action saw before its error still counts.
-  std::vector<Finding> broken = fault.findings();
-  std::erase_if(broken, [](const Finding& finding) { return finding.held; });
+  std::vector<CheckedGuarantee> broken = fault.findings();
+  std::erase_if(broken, [](const CheckedGuarantee& finding) { return finding.held; });
   found(broken);
 }
 
@@ -237,8 +237,8 @@ std::string FaultInjection::prove_and_wait(Fault& fault, Duration round_trip) {
   return "";
 }
 
-void FaultInjection::found(const std::vector<Finding>& findings) {
-  for (const Finding& finding : findings) {
+void FaultInjection::found(const std::vector<CheckedGuarantee>& findings) {
+  for (const CheckedGuarantee& finding : findings) {
     context_.recorder.event(finding.held ? EventKind::kHeld : EventKind::kBroken, *entry_.kind,
                             fmt::format("{}: {}", finding.promise, finding.seen));
     tell(fmt::format("{}: {}: {}", finding.held ? "held" : "BROKEN", finding.promise,

@@ -65,7 +65,7 @@ class FaultInjection {
   std::string prove_and_wait(Fault& fault, Duration round_trip);
   // Undoes it and recovers its nodes. Returns the detail of its end.
   Result<std::string> undo(Fault& fault);
-  void found(const std::vector<Finding>& findings);
+  void found(const std::vector<CheckedGuarantee>& findings);
   void record(EventKind kind, const std::string& detail = "", Instant at = now());
   void tell(const std::string& text) const { context_.tell(subject_ + ": " + text); }
 

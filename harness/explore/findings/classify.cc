@@ -44,8 +44,8 @@ class Classifier {
     }
     // Such a node explains the downtime too.
     if (has_known_dead_node_)
-      std::erase_if(result_.symptoms, [](const Symptom& one) { return one.kind == SymptomKind::kDowntime; });
-    std::ranges::stable_sort(result_.symptoms, {}, [](const Symptom& one) {
+      std::erase_if(result_.symptoms, [](const TrialSymptom& one) { return one.kind == SymptomKind::kDowntime; });
+    std::ranges::stable_sort(result_.symptoms, {}, [](const TrialSymptom& one) {
       return std::tuple(one.kind, one.type != to_string(ViolationClass::kLost), one.within_limit);
     });
     std::tie(result_.ending, result_.why) = ending();
@@ -123,13 +123,13 @@ class Classifier {
     }
   }
 
-  [[nodiscard]] Symptom symptom_of(SymptomKind kind, const CheckResult& check, const Violation& violation) const {
-    Symptom symptom{.kind = kind,
-                    .check = check.check,
-                    .subject = check.subject(),
-                    .type = std::string(to_string(violation.type)),
-                    .summary = quoted_line(check.summary),
-                    .within_limit = check.kind() == kServiceRestored};
+  [[nodiscard]] TrialSymptom symptom_of(SymptomKind kind, const CheckResult& check, const Violation& violation) const {
+    TrialSymptom symptom{.kind = kind,
+                         .check = check.check,
+                         .subject = check.subject(),
+                         .type = std::string(to_string(violation.type)),
+                         .summary = quoted_line(check.summary),
+                         .within_limit = check.kind() == kServiceRestored};
     // The nodes of other violations are only those that happened to answer.
     if (violation.nodes.empty() || (kind != SymptomKind::kCrash && kind != SymptomKind::kUnhealthy)) return symptom;
     const std::string& node = violation.nodes.front();

@@ -14,7 +14,7 @@ constexpr int kPassesToReject = 2;
 constexpr int kMostTries = 3;  // of which some may be inconclusive
 
 std::string finding_name(const Space& space, const Record& candidate) {
-  const Symptom& symptom = candidate.result.symptoms.front();
+  const TrialSymptom& symptom = candidate.result.symptoms.front();
   static constexpr std::array kWords{"wrong-data", "replicas-disagree", "guarantee-broken",
                                      "crashes",    "never-recovers",    "stays-down"};
   std::string words = kWords.at(static_cast<std::size_t>(symptom.kind));
@@ -93,10 +93,10 @@ class Investigation {
     return record;
   }
 
-  [[nodiscard]] const Symptom* hit_in(const Record& record) const {
+  [[nodiscard]] const TrialSymptom* hit_in(const Record& record) const {
     const auto& symptoms = record.result.symptoms;
     const auto found =
-        std::ranges::find_if(symptoms, [&](const Symptom& one) { return one.is_like(finding_.symptom); });
+        std::ranges::find_if(symptoms, [&](const TrialSymptom& one) { return one.is_like(finding_.symptom); });
     return found == symptoms.end() ? nullptr : &*found;
   }
 
@@ -123,7 +123,7 @@ class Investigation {
         continue;
       }
       ++finding.runs;
-      if (const Symptom* const symptom = hit_in(*record)) {
+      if (const TrialSymptom* const symptom = hit_in(*record)) {
         ++finding.hits;
         finding.shown_by = record->number;
         // A loss stays on record, even if this run shows something milder.
@@ -238,8 +238,8 @@ bool is_candidate_among(const Records& records, const Record& record) {
   if (record.stage < Stage::kConfirm) return true;
   const auto first = std::ranges::find(records, record.candidate, &Record::number);
   if (first == records.end() || first->stage >= Stage::kConfirm || first->result.symptoms.empty()) return false;
-  const Symptom& sought = first->result.symptoms.front();
-  const Symptom& shown = record.result.symptoms.front();
+  const TrialSymptom& sought = first->result.symptoms.front();
+  const TrialSymptom& shown = record.result.symptoms.front();
   return record.stage == Stage::kConfirm ? !shown.is_like(sought) : shown.kind < sought.kind;
 }
 
@@ -250,11 +250,11 @@ std::vector<Finding> findings_of(const Space& space, const Records& records) {
   for (const Record& record : records) {
     if (!is_candidate_among(records, record)) continue;
     if (std::ranges::count(findings, finding_name(space, record), &Finding::name) > 0) continue;
-    const Symptom& symptom = record.result.symptoms.front();
+    const TrialSymptom& symptom = record.result.symptoms.front();
     const auto same = std::ranges::find_if(findings, [&](const Finding& earlier) {
       if (earlier.standing != Standing::kConfirmed && !earlier.next) return false;
       const Record& first = *std::ranges::find(records, earlier.candidate, &Record::number);
-      const auto is_grouped = [&](const Symptom& one) { return one.group() == symptom.group(); };
+      const auto is_grouped = [&](const TrialSymptom& one) { return one.group() == symptom.group(); };
       return std::ranges::any_of(first.result.symptoms, is_grouped) || is_grouped(earlier.symptom) ||
              (earlier.symptom.is_like(symptom) && is_part_of(earlier.trial.combination(), record.trial.combination()));
     });

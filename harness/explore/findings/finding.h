@@ -13,7 +13,7 @@ struct Finding {
   std::string name;
   Standing standing = Standing::kOpen;
   int candidate = 0;  // the trial that showed it first
-  Symptom symptom = {};
+  TrialSymptom symptom = {};
   Trial trial = {};  // the smallest that was confirmed
   int hits = 0;      // of that trial in new cells, with no other cell running
   int runs = 0;

@@ -70,7 +70,7 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
     return {Judgement::kFail,
             fmt::format("{} in {}.", plural(count(Standing::kConfirmed), "confirmed finding"), trials)};
   const auto grave_baseline = std::ranges::find_if(summary.trials, [](const Record& record) {
-    const std::vector<Symptom>& symptoms = record.result.symptoms;
+    const std::vector<TrialSymptom>& symptoms = record.result.symptoms;
     return record.stage == Stage::kBaseline && !symptoms.empty() && symptoms.front().kind <= SymptomKind::kCrash;
   });
   std::string doubt;

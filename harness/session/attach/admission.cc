@@ -3,7 +3,7 @@
 #include <fmt/ranges.h>
 
 #include "chaos/fault.h"
-#include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/kubernetes/discovery/inspection.h"
 #include "fixtures/substrates/attach/substrate/agents.h"
 #include "scenarios/words/words.h"
 

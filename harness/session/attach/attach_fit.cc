@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/kubernetes/discovery/inspection.h"
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
 #include "harness/session/attach/admission.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/kubernetes/discovery/inspection.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/adoption.h"
 #include "harness/cell/target_list.h"

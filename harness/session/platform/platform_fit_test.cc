@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "fixtures/kubernetes/discovery/finding.h"
+#include "fixtures/kubernetes/discovery/inspection.h"
 #include "fixtures/registry/registry.h"
 #include "harness/base/home.h"
 #include "harness/session/platform/foreseen_platform.h"
