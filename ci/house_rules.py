@@ -40,6 +40,10 @@ KUBERNETES_RULES = [
      "name the object, and leave its path to harness/cell/parts/objects.h"),
     (r'status/conditions|"conditions"', r"fixtures/kubernetes/api/fields\.cc", "read a condition with fields::condition()"),
 ]
+# Splitting the name of a check or a fault, or comparing a part of it. Only the files that define those names may.
+SPLIT_NAME = re.compile(r"(?:(?:\.|->)check|\b(?:check|fault)(?:\.|->)(?:name|what)|\bbudget\.name)"
+                        r"(?:\.(?:substr|starts_with|find)\(| \+ \" \"\)\.)|\.at\(\"check\"\)")
+DEFINES_NAMES = re.compile(r"harness/check/(kinds|windows)\.cc")
 # In pages: [text](target); a path from the root, wherever it stands; a file of ours by its name alone, in backticks.
 LINK = re.compile(r"\]\(([^()\s]+)\)")
 CITED_PATH = re.compile(r"(?<![\w./~-])(?:\.ci|chaos|ci|fixtures|harness|matrix|reports|scenarios)/[\w.*/-]*[\w*/]")
@@ -63,7 +67,13 @@ def bypassed_kubernetes_layer(path: pathlib.Path, line: str) -> str | None:
     return None
 
 
-CPP_RULES = (layers.wrong_include, component_names.wrong_name, bypassed_kubernetes_layer)
+def split_name(path: pathlib.Path, line: str) -> str | None:
+    if SPLIT_NAME.search(line) and not DEFINES_NAMES.match(str(path)) and not layers.TEST_FILE.search(str(path)):
+        return "do not split the name of a check or a fault; use CheckName, or the kind and nodes of the fault"
+    return None
+
+
+CPP_RULES = (layers.wrong_include, component_names.wrong_name, bypassed_kubernetes_layer, split_name)
 
 
 def mistakes_in(path: pathlib.Path) -> collections.abc.Iterator[str]:

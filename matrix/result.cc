@@ -8,7 +8,6 @@
 
 #include "harness/document/json_value.h"
 #include "matrix/contradictions.h"
-#include "matrix/measure/run_downtime.h"
 #include "matrix/measure/summary.h"
 #include "matrix/run/violations.h"
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/base/result.h"
+#include "harness/result/downtime.h"
 #include "matrix/plan/plan.h"
 
 namespace chamber::matrix {
@@ -51,22 +52,6 @@ struct Impact {
   std::vector<std::string> data_lost;  // empty: not checked
   std::vector<std::string> fixes;      // warnings about the platform that can explain the downtime or the loss
   bool has_platform = true;            // it ran on a platform file or under an operator
-};
-
-struct DowntimePart {
-  std::string phase;  // "detection"
-  double seconds = 0;
-};
-
-// The longest outage of one workload in one run, and the writes that it lost.
-struct Downtime {
-  std::string workload;
-  double seconds = 0;
-  bool ended = true;  // false: the load ended first, so it lasted at least that long
-  std::optional<double> limit_s = {};
-  bool met_limit = false;
-  std::vector<DowntimePart> parts = {};
-  std::optional<std::uint64_t> lost_writes = {};  // none: no check could tell
 };
 
 // What one run of a case told about itself.

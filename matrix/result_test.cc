@@ -104,8 +104,8 @@ TEST(MatrixResultFile, OfChamber010IsReadByTodaysRules) {
 }
 
 TEST(Violations, IncludeCorruptionAndANodeThatNeverCameBack) {
-  EXPECT_TRUE(is_of_safety("nodes recovered"));
-  EXPECT_FALSE(is_of_safety("service restored vault.register"));
+  EXPECT_FALSE(CheckName("nodes recovered").kind->has(CheckKind::kRetryable));
+  EXPECT_TRUE(CheckName("service restored vault.register").kind->has(CheckKind::kRetryable));
   const std::string why = "errors w always: 37 of 900 failed in a way that is not allowed; never: torn object, timeout";
   EXPECT_THAT(violations_in(why, {"37 NOT allowed: torn object, the first: …"}), ElementsAre("errors w always"));
   EXPECT_TRUE(violations_in(why, {"37 NOT allowed: timeout, the first: …"}).empty());
@@ -113,11 +113,11 @@ TEST(Violations, IncludeCorruptionAndANodeThatNeverCameBack) {
 }
 
 TEST(Violations, AreOfWhatHoldsOfTheData) {
-  EXPECT_TRUE(is_of_safety("no_lost_acks vault.register"));
-  EXPECT_FALSE(is_of_safety("outage vault.register"));
-  EXPECT_FALSE(is_of_safety("faults proved"));
-  EXPECT_FALSE(is_of_safety("staleness postgres.replica_reads"));
-  EXPECT_TRUE(is_of_safety("no_secret_leaked"));
+  EXPECT_FALSE(CheckName("no_lost_acks vault.register").kind->has(CheckKind::kRetryable));
+  EXPECT_TRUE(CheckName("outage vault.register").kind->has(CheckKind::kRetryable));
+  EXPECT_TRUE(CheckName("faults proved").kind->has(CheckKind::kRetryable));
+  EXPECT_TRUE(CheckName("staleness postgres.replica_reads").kind->has(CheckKind::kRetryable));
+  EXPECT_FALSE(CheckName("no_secret_leaked").kind->has(CheckKind::kRetryable));
   EXPECT_THAT(violations_in("list-append serializable: a cycle."), ElementsAre("list-append serializable"));
   EXPECT_TRUE(violations_in("outage vault.register: One outage of 9 s.").empty());
   EXPECT_TRUE(violations_in("The clean-up left: /x").empty());

@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 
 #include "harness/check/windows.h"
 
@@ -11,16 +10,6 @@ namespace chamber {
 namespace {
 
 constexpr std::string_view kFailedBeforeFault = "it failed without the fault of the known defect";
-
-// Checks that can judge the beginning of a history. The others wait for something, such as a failover.
-constexpr std::array kPrefixChecksOfData{
-    "linearizable", "no_lost_acks", "no_stale_reads", "staleness", "monotonic_reads",  "valid_reads",  "set_full",
-    "isolation",    "list-append",  "rw-register",    "bank",      "credentials_live", "tokens_valid", "upheld"};
-constexpr std::array kPrefixChecksOfService{"outage", "availability", "errors", "latency", "served_again"};
-
-bool has_first_word(std::string_view text, std::string_view word) {
-  return text.substr(0, text.find(' ')) == word;
-}
 
 // A write that is still open may be visible already, but has not failed to be served.
 History history_until(History history, Instant cut, bool keeps_open_writes) {
@@ -44,10 +33,10 @@ std::string failure_before(const std::vector<std::string>& kinds, const Check& c
   const auto fault = std::ranges::find_if(
       faults, [&](const FaultRecord& one) { return any_kind || std::ranges::count(kinds, one.kind) > 0; });
   if (fault == faults.end()) return any_kind ? "" : fmt::format("there was no {}", fmt::join(kinds, " or "));
-  const auto is_the_check = [&](const char* kind) { return has_first_word(check.name, kind); };
-  const bool is_of_data = std::ranges::any_of(kPrefixChecksOfData, is_the_check);
-  if (!is_of_data && std::ranges::none_of(kPrefixChecksOfService, is_the_check)) return "";
-  const CheckResult early = check.run(history_until(history, fault->from, is_of_data));
+  const CheckKind& kind = *CheckName(check.name).kind;
+  if (!kind.has(CheckKind::kJudgesPrefix)) return "";
+  const bool is_of_safety = kind.default_class <= ViolationClass::kUnsafe;
+  const CheckResult early = check.run(history_until(history, fault->from, is_of_safety));
   return early.judgement == Judgement::kFail ? fmt::format("before {}, {}", fault->what, early.summary) : "";
 }
 

@@ -37,8 +37,8 @@ CheckResult run_one(const History& history, const Check& check) {
 
 // Keeps the finding, but takes it out of the verdict.
 void set_aside(const std::string& reason, CheckResult& result) {
-  result.would_fail = result.judgement == Judgement::kFail;
-  if (result.would_fail) result.summary = "would fail: " + result.summary;
+  result.unenforced_judgement = result.judgement;
+  if (result.would_fail()) result.summary = "would fail: " + result.summary;
   result.judgement = Judgement::kPass;
   result.not_enforced = reason;
   result.budget.reset();

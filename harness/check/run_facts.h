@@ -16,9 +16,8 @@ namespace chamber {
 // Every fault that started was proven by measurement. No fault at all: inconclusive.
 [[nodiscard]] CheckResult check_faults_proved(const History& history);
 
-// What a fault's end is noted with: the nodes that it stopped do their work again, or which one does not.
+// The detail of a fault's end when the nodes that it stopped do their work again. Otherwise see NotRecoveredNote.
 inline constexpr std::string_view kUndone = "undone";
-inline constexpr std::string_view kNotRecovered = "not recovered: ";
 
 // Every promise that faults and actions of this kind ("vault.rekey") looked at was held; one that was seen broken
 // fails, none at all is inconclusive.

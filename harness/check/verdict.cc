@@ -18,30 +18,6 @@ constexpr std::array<std::string_view, 3> kJudgementNames = {"pass", "fail", "in
 constexpr std::array<std::string_view, 11> kClassNames = {
     "lost", "duplicated", "invented", "stale", "wrong_data", "unsafe", "down", "errors", "slow", "unhealthy", "other"};
 
-// The kind of every other check is its first word.
-constexpr auto kKindsOfSeveralWords = std::to_array<std::string_view>(
-    {"clock steady", "enough operations", "events seen", "faults injected", "faults proved", "harness in time",
-     "history complete", "independent reads", "left as found", "no other alert", "no server crashed", "no split brain",
-     "nodes recovered", "replicas agree", "service restored"});
-
-// A member that is left out while it is empty, zero or false.
-template <typename T, typename M>
-void add_unless_empty(doc::Object<T>& object, std::string key, M T::*member, const doc::Shape<M>& shape,
-                      std::string about) {
-  const auto set = [member, shape](T& one, const doc::Node& node, doc::Mistakes& mistakes) {
-    std::optional<M> value = shape.read(node, mistakes);
-    if (!value) return false;
-    one.*member = *std::move(value);
-    return true;
-  };
-  const auto get = [member, shape](const T& one) -> std::optional<doc::Json> {
-    doc::Json written = shape.write(one.*member);
-    if (written == shape.write(M{})) return std::nullopt;
-    return written;
-  };
-  object.field(std::move(key), std::move(about), false, shape.schema(), set, get);
-}
-
 doc::Shape<Duration> nanoseconds() {
   return doc::mapped<Duration, std::int64_t>(
       doc::whole({std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max()}),
@@ -88,13 +64,14 @@ doc::Shape<Violation> violation_shape() {
       .required("count", &Violation::count, count, "All of them, also the excused ones.")
       .optional("from_ns", &Violation::from, nanoseconds(), "")
       .optional("until_ns", &Violation::until, nanoseconds(), "");
-  add_unless_empty(found, "excused", &Violation::excused, count, "How many a fault is allowed to cause on this stack.");
-  add_unless_empty(found, "after_unknown_write", &Violation::after_unknown_write, count,
-                   "How many follow a write of the same key with an unknown outcome.");
-  add_unless_empty(found, "ongoing", &Violation::ongoing, doc::flag(), "It had not ended when the load did.");
-  add_unless_empty(found, "nodes", &Violation::nodes, doc::texts(), "");
-  add_unless_empty(found, "operations", &Violation::operations, doc::many(bar_shape()), "A few that show it.");
-  add_unless_empty(found, "detail", &Violation::detail, doc::any_text(), "");
+  doc::add_unless_empty(found, "excused", &Violation::excused, count,
+                        "How many a fault is allowed to cause on this stack.");
+  doc::add_unless_empty(found, "after_unknown_write", &Violation::after_unknown_write, count,
+                        "How many follow a write of the same key with an unknown outcome.");
+  doc::add_unless_empty(found, "ongoing", &Violation::ongoing, doc::flag(), "It had not ended when the load did.");
+  doc::add_unless_empty(found, "nodes", &Violation::nodes, doc::texts(), "");
+  doc::add_unless_empty(found, "operations", &Violation::operations, doc::many(bar_shape()), "A few that show it.");
+  doc::add_unless_empty(found, "detail", &Violation::detail, doc::any_text(), "");
   return found;
 }
 
@@ -107,6 +84,31 @@ doc::Shape<Undecided> undecided_shape() {
                                              {"too_short", Undecided::kTooShort, ""}});
 }
 
+// Version 0.7.0 wrote only "would_fail".
+void add_own_judgement(doc::Object<CheckResult>& result) {
+  const auto set = [](CheckResult& one, const doc::Node& node, doc::Mistakes& mistakes) {
+    const std::optional<bool> would_fail = doc::flag().read(node, mistakes);
+    if (would_fail.value_or(false)) one.unenforced_judgement = Judgement::kFail;
+    return would_fail.has_value();
+  };
+  const auto get = [](const CheckResult& one) {
+    return one.would_fail() ? std::optional(doc::flag().write(true)) : std::nullopt;
+  };
+  result.field("would_fail", "If it were enforced.", false, doc::flag().schema(), set, get)
+      .optional("own_judgement", &CheckResult::unenforced_judgement, judgement_shape(),
+                "What a check that is not enforced concluded; its judgement is always pass.");
+}
+
+// Releases before 0.7.0 wrote these three facts only as text.
+void migrate_result(CheckResult& result, const doc::Node& node) {
+  if (node.find("kind") != nullptr) return;
+  if (!result.not_enforced.empty() && result.summary.starts_with("would fail: "))
+    result.unenforced_judgement = Judgement::kFail;
+  result.failed_before_fault = !result.evidence.empty() &&
+                               result.evidence.front().starts_with("it failed without the fault of the known defect");
+  if (result.judgement == Judgement::kPass && result.summary.starts_with("after ")) result.rolled_back_by = "a restore";
+}
+
 doc::Shape<CheckResult> result_shape() {
   doc::Object<CheckResult> result("the result of a check");
   result.required("check", &CheckResult::check, doc::any_text(), "")
@@ -117,31 +119,25 @@ doc::Shape<CheckResult> result_shape() {
                 "The number of operations checked.")
       .required("took_ns", &CheckResult::took, nanoseconds(), "")
       .optional("budget", &CheckResult::budget, budget_shape(), "");
-  doc::add_derived<CheckResult, std::string>(result, "kind", doc::any_text(), std::mem_fn(&CheckResult::kind), "",
-                                             false);
+  doc::add_derived<CheckResult, std::string>(
+      result, "kind", doc::any_text(), [](const CheckResult& one) { return CheckName(one.check).word; }, "", false);
   doc::add_derived<CheckResult, std::string>(result, "subject", doc::any_text(), std::mem_fn(&CheckResult::subject),
                                              "The workload, role or action; may be empty.", false);
-  add_unless_empty(result, "drawing", &CheckResult::drawing, doc::many(bar_shape()),
-                   "A violation, as operations over time.");
-  add_unless_empty(result, "not_enforced", &CheckResult::not_enforced, doc::any_text(),
-                   "Why the check ran but does not count toward the verdict.");
-  add_unless_empty(result, "violations", &CheckResult::violations, doc::many(violation_shape()),
-                   "One for each class. A check that passes can have some too.");
-  add_unless_empty(result, "inconclusive_because", &CheckResult::undecided, undecided_shape(), "");
-  add_unless_empty(result, "would_fail", &CheckResult::would_fail, doc::flag(), "If it were enforced.");
-  add_unless_empty(result, "failed_before_fault", &CheckResult::failed_before_fault, doc::flag(),
-                   "It failed without the fault of a known defect.");
-  add_unless_empty(result, "rolled_back_by", &CheckResult::rolled_back_by, doc::any_text(),
-                   "The action that took back writes, which the check left out.");
-  return result;
-}
-
-// Releases before 0.7.0 wrote these three facts only as text.
-void migrate_result(CheckResult& result) {
-  result.would_fail = !result.not_enforced.empty() && result.summary.starts_with("would fail: ");
-  result.failed_before_fault = !result.evidence.empty() &&
-                               result.evidence.front().starts_with("it failed without the fault of the known defect");
-  if (result.judgement == Judgement::kPass && result.summary.starts_with("after ")) result.rolled_back_by = "a restore";
+  doc::add_derived<CheckResult, std::string>(result, "scope", doc::any_text(), std::mem_fn(&CheckResult::scope),
+                                             "The rest of the name, such as writes or p99; may be empty.", false);
+  doc::add_unless_empty(result, "drawing", &CheckResult::drawing, doc::many(bar_shape()),
+                        "A violation, as operations over time.");
+  doc::add_unless_empty(result, "not_enforced", &CheckResult::not_enforced, doc::any_text(),
+                        "Why the check ran but does not count toward the verdict.");
+  doc::add_unless_empty(result, "violations", &CheckResult::violations, doc::many(violation_shape()),
+                        "One for each class. A check that passes can have some too.");
+  doc::add_unless_empty(result, "inconclusive_because", &CheckResult::undecided, undecided_shape(), "");
+  add_own_judgement(result);
+  doc::add_unless_empty(result, "failed_before_fault", &CheckResult::failed_before_fault, doc::flag(),
+                        "It failed without the fault of a known defect.");
+  doc::add_unless_empty(result, "rolled_back_by", &CheckResult::rolled_back_by, doc::any_text(),
+                        "The action that took back writes, which the check left out.");
+  return doc::completed<CheckResult>(result, migrate_result);
 }
 
 }  // namespace
@@ -152,19 +148,6 @@ std::string_view to_string(Judgement judgement) {
 
 std::string_view to_string(ViolationClass type) {
   return kClassNames.at(static_cast<std::size_t>(type));
-}
-
-std::string CheckResult::kind() const {
-  for (const std::string_view known : kKindsOfSeveralWords) {
-    if (check.starts_with(known)) return std::string(known);
-  }
-  return check.substr(0, check.find(' '));
-}
-
-std::string CheckResult::subject() const {
-  const std::string rest = check.substr(std::min(check.size(), kind().size() + 1));
-  if (rest.starts_with("at ")) return "";  // "list-append at serializable"
-  return rest.substr(0, rest.find(' '));
 }
 
 const Violation* CheckResult::violation(ViolationClass type) const {
@@ -222,11 +205,7 @@ json to_json(const Verdict& verdict) {
 }
 
 Result<Verdict> verdict_from_json(const json& object) {
-  Verdict verdict = CHAMBER_TRY(doc::read_json(verdict_shape(), object).context("not a verdict"));
-  for (std::size_t i = 0; i < verdict.results.size(); ++i) {
-    if (!object.at("results").at(i).contains("kind")) migrate_result(verdict.results[i]);
-  }
-  return verdict;
+  return doc::read_json(verdict_shape(), object).context("not a verdict");
 }
 
 }  // namespace chamber

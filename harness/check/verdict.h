@@ -10,6 +10,7 @@
 
 #include "harness/base/clock.h"
 #include "harness/base/result.h"
+#include "harness/check/kinds.h"
 
 namespace chamber::document {
 template <typename T>
@@ -43,21 +44,6 @@ struct Bar {
   std::optional<Duration> end;        // none: never came back
   std::string outcome;                // "ok", "unknown"
   std::optional<std::uint32_t> rank;  // place in the longest linearization found, none: could not be placed
-};
-
-// The gravest first. Those up to kWrongData are about data.
-enum class ViolationClass : std::uint8_t {
-  kLost,        // acknowledged writes that are gone for good
-  kDuplicated,  // writes that were applied more than once
-  kInvented,    // stored values whose write failed or was never sent
-  kStale,       // reads of an old value, while the newer one still existed
-  kWrongData,   // any other answers that contradict the acknowledged writes
-  kUnsafe,      // a broken guarantee that is not about stored data, such as two primaries
-  kDown,        // outages
-  kErrors,      // failed requests
-  kSlow,        // late answers
-  kUnhealthy,   // nodes
-  kOther,
 };
 
 [[nodiscard]] std::string_view to_string(ViolationClass type);
@@ -98,14 +84,22 @@ struct CheckResult {
   // before 0.7.0 have none.
   std::vector<Violation> violations = {};
   Undecided undecided = Undecided::kOther;
-  bool would_fail = false;           // if it were enforced
+  // What a check that is not enforced concluded. Before 0.8.0 only a failure was recorded.
+  std::optional<Judgement> unenforced_judgement = {};
   bool failed_before_fault = false;  // so a known defect that needs the fault does not explain it
   std::string rolled_back_by = {};   // the action that took back writes, which the check left out
 
-  // "outage" and "vault.register" of "outage vault.register writes". The subject is a workload, role or action, or
-  // empty.
-  [[nodiscard]] std::string kind() const;
-  [[nodiscard]] std::string subject() const;
+  // The parts of `check`; see CheckName.
+  [[nodiscard]] const CheckKind& kind() const { return *CheckName(check).kind; }
+  [[nodiscard]] std::string subject() const { return CheckName(check).subject; }
+  [[nodiscard]] std::string scope() const { return CheckName(check).scope; }
+  [[nodiscard]] bool is(std::string_view kind_name) const { return kind().name == kind_name; }
+
+  // What it concluded, enforced or not. Inconclusive if that was not recorded.
+  [[nodiscard]] Judgement own_judgement() const {
+    return not_enforced.empty() ? judgement : unenforced_judgement.value_or(Judgement::kInconclusive);
+  }
+  [[nodiscard]] bool would_fail() const { return unenforced_judgement == Judgement::kFail; }
   // Null if there is none.
   [[nodiscard]] const Violation* violation(ViolationClass type) const;
 };

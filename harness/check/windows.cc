@@ -17,16 +17,20 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kWhenNames = {"always", "no_fault", "during_fault"};
 
-// Without a note, the subject has the kind and the nodes: "partition vault-0, vault-1 (in)".
-FaultRecord fault_of(const Event& event, const Event* note) {
-  FaultRecord fault{{event.at, kNever, event.subject}};
-  std::istringstream words(note == nullptr ? event.subject : note->detail);
-  if (std::size_t index = 0; note != nullptr && words >> index) fault.index = index;
+void read_kind_and_nodes(std::istringstream& words, FaultRecord& fault) {
   words >> fault.kind;
   for (std::string word; words >> word;) {
     fault.nodes.push_back(word.substr(0, word.find(',')));
     if (!word.ends_with(',')) break;
   }
+}
+
+// Without a note, the subject has the kind and the nodes.
+FaultRecord fault_of(const Event& event, const Event* note) {
+  FaultRecord fault{{event.at, kNever, event.subject}};
+  std::istringstream words(note == nullptr ? event.subject : note->detail);
+  if (std::size_t index = 0; note != nullptr && words >> index) fault.index = index;
+  read_kind_and_nodes(words, fault);
   return fault;
 }
 
@@ -103,6 +107,19 @@ std::vector<FaultRecord> fault_records(const History& history) {
 std::vector<Window> fault_windows(const History& history) {
   const std::vector<FaultRecord> faults = fault_records(history);
   return {faults.begin(), faults.end()};
+}
+
+std::vector<Window> fault_windows(const History& history, std::string_view kind) {
+  std::vector<FaultRecord> faults = fault_records(history);
+  std::erase_if(faults, [&](const FaultRecord& fault) { return fault.kind != kind; });
+  return {faults.begin(), faults.end()};
+}
+
+FaultRecord fault_named(const std::string& name) {
+  FaultRecord fault{{Instant(), kNever, name}};
+  std::istringstream words(name);
+  read_kind_and_nodes(words, fault);
+  return fault;
 }
 
 std::vector<const Operation*> operations_of(const History& history, std::string_view workload, When when,

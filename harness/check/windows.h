@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
@@ -22,14 +23,8 @@ struct Window {
   [[nodiscard]] bool overlaps(Instant start, Instant end) const { return start <= to && end >= from; }
 };
 
-// "kill vault-0" is a fault of the kind "kill".
-[[nodiscard]] inline bool is_of_kind(const Window& fault, const std::string& kind) {
-  return fault.what == kind || fault.what.starts_with(kind + " ");
-}
-
-// The subject of a note that stands just before each event of a fault, with the same time. Two faults can have the same
-// subject, so the detail says which one it is.
-inline constexpr std::string_view kFaultNote = "fault record";
+// The detail of kFaultNote, which stands just before each event of a fault, with the same time. Two faults can have the
+// same subject, so it says which one it is.
 [[nodiscard]] std::string fault_note(std::size_t index, const std::string& kind, const std::vector<std::string>& nodes);
 
 // What a fault did. Its window is from its start until its nodes had recovered, or to the end of the history.
@@ -52,6 +47,9 @@ struct FaultRecord : Window {
 [[nodiscard]] std::vector<FaultRecord> fault_records(const History& history);
 // Their windows alone.
 [[nodiscard]] std::vector<Window> fault_windows(const History& history);
+[[nodiscard]] std::vector<Window> fault_windows(const History& history, std::string_view kind);
+// The kind and the nodes of "partition vault-0, vault-1 (in)", for files that stored only that name.
+[[nodiscard]] FaultRecord fault_named(const std::string& name);
 
 // When the load of a workload began; nothing when the history doesn't say.
 [[nodiscard]] std::optional<Instant> load_start(const History& history, std::string_view workload);

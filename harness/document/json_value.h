@@ -83,6 +83,23 @@ void add_nullable(Object<T>& object, std::string key, std::optional<M> T::*membe
   object.field(std::move(key), std::move(doc), true, nullable_schema(shape.schema()), set, get);
 }
 
+// A member that is left out while it is empty, zero or false.
+template <typename T, typename M>
+void add_unless_empty(Object<T>& object, std::string key, M T::*member, const Shape<M>& shape, std::string doc) {
+  const auto set = [member, shape](T& one, const Node& node, Mistakes& mistakes) {
+    std::optional<M> value = shape.read(node, mistakes);
+    if (!value) return false;
+    one.*member = *std::move(value);
+    return true;
+  };
+  const auto get = [member, shape](const T& one) -> std::optional<Json> {
+    Json written = shape.write(one.*member);
+    if (written == shape.write(M{})) return std::nullopt;
+    return written;
+  };
+  object.field(std::move(key), std::move(doc), false, shape.schema(), set, get);
+}
+
 // What follows from the rest and is written for readers. `is_required`: in a file that is read, too.
 template <typename T, typename M>
 void add_derived(Object<T>& object, std::string key, const Shape<M>& shape, Callable<M(const T&)> derive,

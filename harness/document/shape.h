@@ -160,6 +160,17 @@ template <typename To, typename T>
   return {shape.what(), shape.schema(), read, [shape, back](const To& value) { return shape.write(back(value)); }};
 }
 
+// The same shape, but `complete` fills in what an older file does not have.
+template <typename T>
+[[nodiscard]] Shape<T> completed(Shape<T> shape, void (*complete)(T&, const Node&)) {
+  const auto read = [shape, complete](const Node& node, Mistakes& mistakes) {
+    std::optional<T> value = shape.read(node, mistakes);
+    if (value) complete(*value, node);
+    return value;
+  };
+  return {shape.what(), shape.schema(), read, [shape](const T& value) { return shape.write(value); }};
+}
+
 // The same shape with a schema that json_schema() puts among "$defs" once, however often it is used ("$def" marks it).
 template <typename T>
 [[nodiscard]] Shape<T> define(std::string name, Shape<T> shape) {

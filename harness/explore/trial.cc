@@ -62,7 +62,8 @@ document::Shape<TrialResult> trial_result_shape() {
       .required("symptoms", &TrialResult::symptoms, document::many(symptom_shape()), "The gravest first.")
       .required("known", &TrialResult::explained, document::texts(), "Known defects and documented behaviours.")
       .required("events", &TrialResult::events, document::many(event), "")
-      .required("versions", &TrialResult::versions, document::texts(), "");
+      .required("versions", &TrialResult::versions, document::texts(), "")
+      .optional("data_loss", &TrialResult::data_loss, loss_state_shape(), "The gravest answer among its loads.");
 }
 
 std::string step_text(const Step& step) {

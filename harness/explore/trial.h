@@ -7,6 +7,7 @@
 
 #include "harness/base/clock.h"
 #include "harness/document/shape.h"
+#include "harness/result/data_loss.h"
 
 namespace chamber::explore {
 
@@ -80,6 +81,7 @@ struct TrialResult {
   std::vector<std::string> explained = {};  // the known defects and documented behaviours that it showed
   std::vector<SeenEvent> events = {};
   std::vector<std::string> versions = {};
+  std::optional<LossState> data_loss = {};  // the gravest of its loads; none without a verdict, and before 0.8.0
 
   [[nodiscard]] bool is_conclusive() const { return ending <= Ending::kExplained; }
 };

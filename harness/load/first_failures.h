@@ -6,13 +6,13 @@
 #include <string>
 #include <string_view>
 
+#include "harness/history/notes.h"
 #include "harness/history/recorder.h"
 #include "harness/net/failed_calls.h"
 
 namespace chamber::load {
 
 // The note has the time of the operation's start. Its lines are a request and its answer in turn, redacted.
-inline constexpr std::string_view kFirstFailureNote = "first failure of ";
 [[nodiscard]] std::string first_failure_subject(std::string_view workload, std::string_view error);
 
 // Any thread.

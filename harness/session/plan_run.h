@@ -8,9 +8,9 @@
 
 #include "harness/base/fd.h"
 #include "harness/check/verdict.h"
+#include "harness/result/run_record.h"
 #include "harness/session/options.h"
 #include "harness/session/progress.h"
-#include "reports/run/run_record.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber {

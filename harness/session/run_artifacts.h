@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "fixtures/platform/platform.h"
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/runner/runner.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "harness/base/task_graph.h"
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 #include "scenarios/runner/runner.h"
 
 namespace chamber {

@@ -4,11 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "harness/base/random.h"
-#include "matrix/measure/run_downtime.h"
 #include "matrix/measure/variant.h"
 #include "matrix/plan/scenario_digest.h"
 #include "matrix/run/outcome.h"
@@ -98,19 +96,31 @@ TEST(Variants, JoinedValuesSplitIntoThemselves) {
             "a=1, b[0]=it's --set");
 }
 
+RunResult failed_run(std::initializer_list<std::pair<const char*, Judgement>> judged) {
+  std::vector<CheckResult> checks;
+  for (const auto& [name, judgement] : judged) {
+    checks.emplace_back().check = name;
+    checks.back().judgement = judgement;
+    checks.back().operations = 9;
+  }
+  checks.front().budget = Budget{checks.front().check, 8, 9, "s", "scenario"};
+  return {.judgement = Judgement::kFail, .verdict = Verdict::of(std::move(checks))};
+}
+
 TEST(RunDowntime, IsTheLongestOutageAndTheLargestLossOfEachWorkload) {
-  Facts facts;
-  add_downtimes(nlohmann::json::parse(R"({"judgement": "fail", "reasons": [],
-    "observed": {"workloads": [{"name": "w", "outages": [
-      {"length_s": 9, "recovered": true, "parts": [{"part": "detection", "length_s": 8}]},
-      {"length_s": 1, "recovered": false, "parts": []}]}, {"name": "w2", "outages": []}]},
-    "verdict": {"results": [
-      {"check": "outage w", "judgement": "fail", "budget": {"name": "outage w", "limit": 8, "observed": 9}},
-      {"check": "no_lost_acks w", "judgement": "pass", "violations": [{"class": "lost", "count": 7}]},
-      {"check": "set_full w", "judgement": "pass", "violations": [{"class": "lost", "count": 5}]},
-      {"check": "no_lost_acks w2", "judgement": "inconclusive", "operations": 9}]}})"),
-                facts);
-  EXPECT_THAT(facts.downtimes.at(0), testing::FieldsAre("w", 9, false, 8.0, false, testing::SizeIs(1), 7U));
+  RunResult result = failed_run({{"outage w", Judgement::kFail},
+                                 {"set_full w", Judgement::kPass},
+                                 {"no_lost_acks w", Judgement::kPass},
+                                 {"no_lost_acks w2", Judgement::kInconclusive}});
+  result.verdict.results[1].violations = {{ViolationClass::kLost, 5}};
+  result.verdict.results[2].violations = {{ViolationClass::kLost, 7}};
+  result.observed.workloads.emplace_back().name = "w";
+  result.observed.workloads.back().outages = {{0, 9, true, "", {{OutagePhase::kDetection, 0, 8}}},
+                                              {20, 21, false, "", {}}};
+  result.observed.workloads.emplace_back().name = "w2";
+  const Facts facts = attempt_of(result).facts;
+  EXPECT_THAT(facts.downtimes.at(0),
+              testing::FieldsAre("w", 9, false, 8.0, false, testing::SizeIs(1), 7U, LossState::kLost));
   EXPECT_FALSE(facts.downtimes.at(1).lost_writes);
   EXPECT_TRUE(facts.missed_only_limits);
 }
@@ -121,14 +131,10 @@ TEST_F(Measuring, EveryVariedValueIsInTheId) {
 }
 
 TEST(RunDowntime, AMissedLimitDoesNotHideAnInconclusiveCheck) {
-  nlohmann::json result = nlohmann::json::parse(std::ifstream("ci/released/0.1.0/run/result.json"));
-  result["judgement"] = "fail";
-  result["verdict"]["results"] = nlohmann::json::parse(R"([
-    {"check": "outage w", "judgement": "fail", "summary": "9 s", "evidence": [],
-     "budget": {"name": "outage w", "limit": 8, "observed": 9, "unit": "s", "upper": true}},
-    {"check": "no_lost_acks w", "judgement": "inconclusive", "summary": "no final read", "evidence": []}])");
-  EXPECT_EQ(attempt_from_result(result, "r").value().status, Status::kFailed);
-  const Attempt measured = attempt_from_result(result, "r", true).value();
+  RunResult result = failed_run({{"outage w", Judgement::kFail}, {"no_lost_acks w", Judgement::kInconclusive}});
+  result.verdict.results[1].summary = "no final read";
+  EXPECT_EQ(attempt_of(result).status, Status::kFailed);
+  const Attempt measured = attempt_of(result, true);
   EXPECT_EQ(measured.why, "no_lost_acks w: no final read");
   MatrixResult all;
   all.is_measurement = true;

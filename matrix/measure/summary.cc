@@ -7,7 +7,6 @@
 #include <span>
 
 #include "harness/document/json_value.h"
-#include "matrix/measure/run_downtime.h"
 
 namespace chamber::matrix {
 namespace {

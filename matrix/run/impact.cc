@@ -3,21 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
-#include <nlohmann/json.hpp>
 
+#include "harness/check/recovery/service_restored.h"
 #include "harness/history/operation.h"
+#include "harness/result/data_loss.h"
 
 namespace chamber::matrix {
 namespace {
-
-using nlohmann::json;
-
-// A pass of one of these means that no acknowledged write was lost.
-constexpr std::array<std::string_view, 3> kDurabilityChecks = {"no_lost_acks ", "linearizable ", "set_full "};
-// These can show lost or damaged data, but their pass does not rule out a loss.
-constexpr std::array<std::string_view, 7> kIntegrityChecks = {
-    "bank ", "isolation ", "list-append ", "rw-register ", "valid_reads ", "credentials_live ", "audit_complete "};
 
 // The harm that the checks showed.
 struct Harm {
@@ -25,76 +17,71 @@ struct Harm {
   bool data_loss = false;
 };
 
-std::string clients_line(const json& workload, bool conflicts_are_served) {
-  const auto name = workload.at("name").get<std::string>();
-  const auto all = workload.at("operations").get<std::uint64_t>();
-  std::uint64_t conflicts = 0;
-  json errors = json::array();
-  for (const json& error : workload.at("errors")) {
-    if (conflicts_are_served && error.at("error").get<std::string>() == kConflict && error.at("outcome") == "fail") {
-      conflicts += error.at("count").get<std::uint64_t>();
+std::string clients_line(const WorkloadTimeline& workload, bool conflicts_are_served) {
+  std::uint64_t failed = workload.fail + workload.unknown;
+  std::vector<ErrorCount> errors;
+  for (const ErrorCount& error : workload.errors) {
+    if (conflicts_are_served && error.error == kConflict && error.outcome == Outcome::kFail) {
+      failed -= error.count;
     } else {
       errors.push_back(error);
     }
   }
-  const auto failed =
-      workload.at("fail").get<std::uint64_t>() + workload.at("unknown").get<std::uint64_t>() - conflicts;
-  if (failed == 0) return fmt::format("{}: all {} operations were served", name, all);
-  std::string line = fmt::format("{}: {} of {} operations failed", name, failed, all);
-  const auto commonest = std::max_element(errors.begin(), errors.end(),
-                                          [](const json& a, const json& b) { return a.at("count") < b.at("count"); });
-  if (commonest != errors.end())
-    line += fmt::format(", most often with '{}'", commonest->at("error").get<std::string>());
+  if (failed == 0) return fmt::format("{}: all {} operations were served", workload.name, workload.operations());
+  std::string line = fmt::format("{}: {} of {} operations failed", workload.name, failed, workload.operations());
+  const auto commonest = std::ranges::max_element(errors, {}, &ErrorCount::count);
+  if (commonest != errors.end()) line += fmt::format(", most often with '{}'", commonest->error);
   return line;
 }
 
-bool has_passed(const json& check) {
-  return check.at("judgement") == "pass" && check.value("not_enforced", "").empty();
-}
-
-bool never_came_back(const json& check) {
-  return check.at("check").get<std::string>().starts_with("service restored ") && check.at("judgement") == "fail";
+bool never_came_back(const CheckResult& check) {
+  return check.is(kServiceRestored) && check.judgement == Judgement::kFail;
 }
 
 // Returns true when there was downtime.
-bool add_downtime(const json& checks, Impact& impact) {
-  constexpr std::string_view kOutage = "outage ";
+bool add_downtime(const Verdict& verdict, Impact& impact) {
   bool was_down = false;
-  for (const json& check : checks) {
-    const auto name = check.at("check").get<std::string>();
-    const auto summary = check.at("summary").get<std::string>();
-    if (name.starts_with(kOutage)) {
-      impact.downtime.push_back(fmt::format("{}: {}", name.substr(kOutage.size()), summary));
-      const json budget = check.value("budget", json());
-      was_down = was_down || (budget.is_object() && budget.at("observed").get<double>() > 0);
+  for (const CheckResult& check : verdict.results) {
+    if (check.is("outage")) {
+      const std::string scope = check.scope();
+      impact.downtime.push_back(
+          fmt::format("{}{}{}: {}", check.subject(), scope.empty() ? "" : " ", scope, check.summary));
+      was_down = was_down || (check.budget && check.budget->observed > 0);
     } else if (never_came_back(check)) {
-      impact.downtime.push_back(fmt::format("{} failed: {}", name, summary));
+      impact.downtime.push_back(fmt::format("{} failed: {}", check.check, check.summary));
       was_down = true;
     }
   }
   return was_down;
 }
 
-// Returns true when a check found a loss. It says "none" only when every check of durability passed.
-bool add_data_loss(const json& checks, Impact& impact) {
+// Empty if the check adds nothing to what is known about the data of its subject.
+std::string data_loss_line(const CheckResult& check, const DataLoss& loss) {
+  std::string finding = check.check + ": " + check.summary;
+  const bool decides = std::ranges::count(loss.checks, &check) > 0;
+  if (decides && loss.state == LossState::kUnknown)
+    return "unknown; " + (never_came_back(check) ? "the service did not come back" : finding);
+  const bool shows_damage =
+      check.judgement == Judgement::kFail && check.kind().default_class == ViolationClass::kWrongData;
+  if (shows_damage || (decides && loss.state == LossState::kLost) || check.kind().has(CheckKind::kLimitsLoss))
+    return finding;
+  if (loss.state != LossState::kRolledBack || &check != loss.checks.front()) return "";
+  return fmt::format("{}: rolled back by {}; those writes were not counted", loss.subject, check.rolled_back_by);
+}
+
+// Returns true when a check of data failed.
+bool add_data_loss(const Verdict& verdict, Impact& impact) {
   bool is_checked = false;
   bool is_lost = false;
-  for (const json& check : checks) {
-    const auto name = check.at("check").get<std::string>();
-    const bool allows_loss = name.starts_with("lost_since ");
-    const auto is_its_kind = [&](std::string_view kind) { return name.starts_with(kind); };
-    const bool shows_damage = check.at("judgement") == "fail" && std::ranges::any_of(kIntegrityChecks, is_its_kind);
-    if (!allows_loss && !shows_damage && std::ranges::none_of(kDurabilityChecks, is_its_kind)) continue;
-    is_checked = true;
-    if (!allows_loss && has_passed(check)) continue;
-    const bool is_unknown = check.at("judgement") == "inconclusive";
-    impact.data_lost.push_back(
-        fmt::format("{}{}: {}", is_unknown ? "unknown; " : "", name, check.at("summary").get<std::string>()));
-    is_lost = is_lost || check.at("judgement") == "fail";
+  for (const CheckResult& check : verdict.results) {
+    const DataLoss loss = data_loss(verdict, check.subject());
+    is_checked = is_checked || loss.state != LossState::kNotChecked;
+    std::string line = data_loss_line(check, loss);
+    if (line.empty()) continue;
+    impact.data_lost.push_back(std::move(line));
+    is_lost = is_lost || (check.judgement == Judgement::kFail && !never_came_back(check));
   }
-  const bool stayed_down = std::ranges::any_of(checks, never_came_back);
-  if (is_checked && impact.data_lost.empty())
-    impact.data_lost.emplace_back(stayed_down ? "unknown; the service did not come back" : "none");
+  if (is_checked && impact.data_lost.empty()) impact.data_lost.emplace_back("none");
   return is_lost;
 }
 
@@ -111,39 +98,34 @@ bool explains(const std::string& affects, const std::vector<std::string>& faults
 
 }  // namespace
 
-Impact impact_of(const json& result) {
+Impact impact_of(const RunResult& result) {
   Impact impact;
-  const json& run = result.at("run");
-  impact.has_platform = run.contains("platform") && run.at("platform").is_object();
-  for (const json& fault : run.at("faults")) {
-    const auto name = fault.at("name").get<std::string>();
-    if (std::ranges::find(impact.faults, name) == impact.faults.end()) impact.faults.push_back(name);
+  const Verdict& verdict = result.verdict;
+  const std::optional<RunRecord::Platform>& platform = result.run.platform;
+  impact.has_platform = platform.has_value();
+  for (const RunRecord::Fault& fault : result.run.faults) {
+    if (std::ranges::count(impact.faults, fault.name) == 0) impact.faults.push_back(fault.name);
   }
-  const json& checks = result.at("verdict").at("results");
-  for (const json& workload : result.at("observed").at("workloads")) {
+  for (const WorkloadTimeline& workload : result.observed.workloads) {
     // A conflict is a healthy answer only from a service that makes progress.
-    const auto is_stuck = [&](const json& check) {
-      return never_came_back(check) &&
-             check.at("check") == "service restored " + workload.at("name").get<std::string>();
+    const auto is_stuck = [&](const CheckResult& check) {
+      return never_came_back(check) && check.subject() == workload.name;
     };
-    impact.clients.push_back(clients_line(workload, std::ranges::none_of(checks, is_stuck)));
+    impact.clients.push_back(clients_line(workload, std::ranges::none_of(verdict.results, is_stuck)));
   }
-  const Harm harm{.downtime = add_downtime(checks, impact), .data_loss = add_data_loss(checks, impact)};
+  const Harm harm{.downtime = add_downtime(verdict, impact), .data_loss = add_data_loss(verdict, impact)};
   // Without the fault, nothing ties the downtime to a setting.
-  for (const json& check : checks) {
-    if (check.at("check") != "faults proved" || has_passed(check)) continue;
-    impact.faults.push_back("but " + check.at("summary").get<std::string>());
+  for (const CheckResult& check : verdict.results) {
+    if (!check.is("faults proved") || check.own_judgement() == Judgement::kPass) continue;
+    impact.faults.push_back("but " + check.summary);
     if (!harm.data_loss) return impact;
   }
-  if (!impact.has_platform) return impact;
-  const json& platform = run.at("platform");
-  for (const json& remark : platform.at("remarks")) {
-    if (!explains(remark.value("affects", ""), impact.faults, harm)) continue;
-    impact.fixes.push_back(
-        fmt::format("{} ({})", remark.at("text").get<std::string>(), remark.at("seen_in").get<std::string>()));
+  if (!platform) return impact;
+  for (const RunRecord::Platform::Fact& remark : platform->remarks) {
+    if (explains(remark.affects, impact.faults, harm))
+      impact.fixes.push_back(fmt::format("{} ({})", remark.text, remark.seen_in));
   }
-  const auto slow_failover = platform.at("why_stretched").get<std::string>();
-  if (harm.downtime && !slow_failover.empty()) impact.fixes.push_back(slow_failover);
+  if (harm.downtime && !platform->why_stretched.empty()) impact.fixes.push_back(platform->why_stretched);
   return impact;
 }
 

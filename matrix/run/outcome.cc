@@ -6,15 +6,14 @@
 #include <utility>
 
 #include "harness/base/utf8.h"
-#include "matrix/measure/run_downtime.h"
+#include "harness/check/data/filled_data.h"
+#include "harness/result/failures.h"
 #include "matrix/run/impact.h"
 #include "matrix/run/violations.h"
 
 namespace chamber::matrix {
 namespace {
 
-constexpr const char* kResultFile = "result.json";  // as reports/run/report.h names it
-constexpr const char* kRunResultFormat = "chamber-result/1";
 constexpr std::size_t kMostText = 300;
 constexpr std::size_t kMostEvidence = 3;  // lines
 constexpr std::streamoff kLogTail = 4096;
@@ -23,117 +22,99 @@ std::string shortened(const std::string& text) {
   return utf8::shortened(text, kMostText);
 }
 
-Status status_of(const std::string& judgement) {
-  if (judgement == "pass") return Status::kPassed;
-  return judgement == "fail" ? Status::kFailed : Status::kInconclusive;
+Status status_of(Judgement judgement) {
+  if (judgement == Judgement::kPass) return Status::kPassed;
+  return judgement == Judgement::kFail ? Status::kFailed : Status::kInconclusive;
 }
 
-Facts facts_of(const nlohmann::json& result) {
-  Facts facts;
-  const nlohmann::json& run = result.at("run");
-  run.at("bring_up").at("total_s").get_to(facts.bring_up_s);
-  run.at("duration_s").get_to(facts.load_s);
-  run.at("seed").get_to(facts.seed);
-  run.at("command").get_to(facts.command);
-  for (const nlohmann::json& engine : run.at("engines")) {
-    const auto component = engine.at("component").get<std::string>();
-    const auto name = engine.at("engine").get<std::string>();
-    facts.engines.push_back(fmt::format("{}: {} {}", component, name, engine.at("version").get<std::string>()));
-    // As stand_ins() of reports/run/report.h has it.
-    if (name == "standin" || name.find("(broken: ") != std::string::npos) facts.stand_ins.push_back(component);
-  }
-  for (const nlohmann::json& fault : run.at("faults")) {
-    ++facts.faults;
-    facts.faults_proved += fault.at("proof").get<std::string>().empty() ? 0 : 1;
-  }
-  for (const nlohmann::json& service : run.value("services", nlohmann::json::array())) {
-    facts.services.push_back({service.at("workload"), service.at("operations"), service.at("served"), {}});
-    if (service.contains("p99_ms")) facts.services.back().p99_ms = service.at("p99_ms").get<double>();
-  }
-  for (const nlohmann::json& check : result.at("verdict").at("results")) {
-    const auto name = check.at("check").get<std::string>();
-    if (check.at("judgement") == "fail" && is_of_safety(name)) facts.violations.push_back(name);
-    if (const std::string reason = check.value("not_enforced", ""); !reason.empty()) {
-      facts.not_enforced.push_back(
-          fmt::format("{} is not enforced ({}): {}", name, reason, check.at("summary").get<std::string>()));
-      continue;  // its budget does not count either
-    }
-    const nlohmann::json budget = check.value("budget", nlohmann::json());
-    if (!budget.is_object()) continue;
-    BudgetSeen seen{budget.at("name"), budget.at("limit"), budget.at("observed"), budget.at("unit"), false};
+void add_check_facts(const CheckResult& check, Facts& facts) {
+  if (check.judgement == Judgement::kFail && !check.kind().has(CheckKind::kRetryable))
+    facts.violations.push_back(check.check);
+  if (check.is(kFilledData)) facts.notes.push_back(check.summary);  // it states the sizes
+  if (!check.not_enforced.empty()) {
+    facts.not_enforced.push_back(
+        fmt::format("{} is not enforced ({}): {}", check.check, check.not_enforced, check.summary));
+  } else if (const std::optional<Budget>& budget = check.budget) {
     // Within its limit as far as was seen is not enough when the check could not tell: service may not have come back.
-    const bool within = budget.at("upper").get<bool>() ? seen.observed <= seen.limit : seen.observed >= seen.limit;
-    seen.kept = within && check.at("judgement") == "pass";
-    facts.budgets.push_back(std::move(seen));
+    const bool kept = budget->kept() && check.judgement == Judgement::kPass;
+    facts.budgets.push_back({budget->name, budget->limit, budget->observed, budget->unit, kept});
   }
-  for (const nlohmann::json& defect : result.value("known_defects", nlohmann::json::array())) {
-    facts.known_defects.push_back(defect.at("text"));
+}
+
+Facts facts_of(const RunResult& result) {
+  const RunRecord& run = result.run;
+  Facts facts;
+  facts.bring_up_s = run.bring_up.total_s;
+  facts.load_s = run.duration_s;
+  facts.seed = run.seed;
+  facts.command = run.command;
+  facts.notes = result.notes;
+  for (const RunRecord::Engine& engine : run.engines) {
+    facts.engines.push_back(fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
+    if (engine.engine == kStandIn || engine.is_broken_on_purpose()) facts.stand_ins.push_back(engine.component);
   }
-  facts.notes = result.value("notes", std::vector<std::string>());
-  const nlohmann::json& observed = result.at("observed");
-  for (const nlohmann::json& workload : observed.at("workloads"))
-    facts.operations += workload.at("operations").get<std::uint64_t>();
-  for (const nlohmann::json& fault : observed.at("faults")) {
-    if (fault.at("end_s").is_null()) continue;
-    facts.fault_s += std::max(0.0, fault.at("end_s").get<double>() - fault.at("start_s").get<double>());
+  facts.faults = run.faults.size();
+  for (const RunRecord::Fault& fault : run.faults) facts.faults_proved += fault.proof.empty() ? 0 : 1;
+  for (const RunRecord::Service& service : run.services)
+    facts.services.push_back({service.workload, service.operations, service.served, service.p99_ms});
+  for (const CheckResult& check : result.verdict.results) add_check_facts(check, facts);
+  for (const DefectFinding& defect : result.known_defects) facts.known_defects.push_back(defect.text);
+  for (const WorkloadTimeline& workload : result.observed.workloads) {
+    facts.operations += workload.operations();
+    if (workload.has_outages) facts.downtimes.push_back(downtime(result.verdict, workload));
+  }
+  for (const FaultSpan& fault : result.observed.faults) {
+    if (fault.end_s) facts.fault_s += std::max(0.0, *fault.end_s - fault.start_s);
   }
   facts.impact = impact_of(result);
-  add_downtimes(result, facts);
+  const auto has_limit = [](const CheckFailure& failure) { return failure.check->budget.has_value(); };
+  facts.missed_only_limits = result.judgement == Judgement::kFail && result.reasons.empty() &&
+                             facts.violations.empty() && std::ranges::all_of(failures(result.verdict), has_limit);
   return facts;
 }
 
 // The first check of that judgement is the shortest sufficient evidence: a loss, then a broken promise of safety, then
 // the rest.
-const nlohmann::json* telling_check(const nlohmann::json& results, const Attempt& attempt) {
-  const std::string wanted = attempt.status == Status::kFailed ? "fail" : "inconclusive";
-  const auto loss = std::find_if(results.begin(), results.end(), [&](const nlohmann::json& check) {
-    return check.at("judgement") == wanted && check.value("/violations/0/class"_json_pointer, "") == "lost";
-  });
-  if (loss != results.end()) return &*loss;
-  const nlohmann::json* first = nullptr;
-  for (const nlohmann::json& check : results) {
-    if (check.at("judgement") != wanted) continue;
-    if (first == nullptr) first = &check;
-    if (!attempt.facts.violations.empty() && check.at("check") == attempt.facts.violations.front()) return &check;
-  }
-  return first;
+const CheckResult* telling_check(const Verdict& verdict, const Attempt& attempt) {
+  const Judgement wanted = attempt.status == Status::kFailed ? Judgement::kFail : Judgement::kInconclusive;
+  const auto rank = [&](const CheckResult& check) {
+    return std::tuple(check.judgement != wanted, check.violation(ViolationClass::kLost) == nullptr,
+                      attempt.facts.violations.empty() || check.check != attempt.facts.violations.front());
+  };
+  const auto first = std::ranges::min_element(verdict.results, {}, rank);
+  return first == verdict.results.end() || first->judgement != wanted ? nullptr : &*first;
 }
 
 // Empty for a check that names no violation.
-std::string cause_in_violations(const nlohmann::json& check) {
-  if (check.at("judgement") != "fail") return "";
+std::string cause_in_violations(const CheckResult& check) {
+  if (check.judgement != Judgement::kFail) return "";
   std::string cause;
-  for (const nlohmann::json& violation : check.value("violations", nlohmann::json::array())) {
-    cause += cause.empty() ? check.at("check").get<std::string>() + ": " : ", ";
-    cause += violation.at("class").get<std::string>();
-    if (violation.value("ongoing", false)) cause += " until the end";
-    if (violation.contains("detail")) cause += " (" + without_numbers(violation.value("detail", "")) + ")";
+  for (const Violation& violation : check.violations) {
+    cause += cause.empty() ? check.check + ": " : ", ";
+    cause += to_string(violation.type);
+    if (violation.ongoing) cause += " until the end";
+    if (!violation.detail.empty()) cause += " (" + without_numbers(violation.detail) + ")";
   }
   return cause;
 }
 
-void explain(const nlohmann::json& result, Attempt& attempt) {
-  const auto reasons = result.at("reasons").get<std::vector<std::string>>();
-  if (const nlohmann::json* const found = telling_check(result.at("verdict").at("results"), attempt);
-      found != nullptr) {
-    const nlohmann::json& check = *found;
-    const auto summary = check.at("summary").get<std::string>();
-    const auto name = check.at("check").get<std::string>();
-    attempt.why = shortened(name + ": " + summary);
-    const std::string cause = cause_in_violations(check);
+void explain(const RunResult& result, Attempt& attempt) {
+  if (const CheckResult* const check = telling_check(result.verdict, attempt)) {
+    attempt.why = shortened(check->check + ": " + check->summary);
+    const std::string cause = cause_in_violations(*check);
     attempt.cause = shortened(cause.empty() ? without_numbers(attempt.why) : cause);
-    for (const nlohmann::json& line : check.at("evidence")) {
+    for (const std::string& line : check->evidence) {
       if (attempt.evidence.size() == kMostEvidence) break;
-      attempt.evidence.push_back(shortened(line.get<std::string>()));
+      attempt.evidence.push_back(shortened(line));
     }
     return;
   }
-  attempt.why = shortened(reasons.empty() ? "no check gives a reason" : reasons.front());
+  attempt.why = shortened(result.reasons.empty() ? "no check gives a reason" : result.reasons.front());
   attempt.cause = without_numbers(attempt.why);
 }
 
 // Corrupt data and leaked secrets are violations even when a service check, or no check at all, reported them.
-void add_unchecked_violations(const nlohmann::json& result, Attempt& attempt) {
+void add_unchecked_violations(const RunResult& result, Attempt& attempt) {
   const auto add = [&](std::string name, const std::string& finding) {
     if (attempt.facts.violations.empty()) {
       attempt.evidence = {std::exchange(attempt.why, shortened(name + ": " + finding))};
@@ -143,28 +124,24 @@ void add_unchecked_violations(const nlohmann::json& result, Attempt& attempt) {
       attempt.facts.violations.push_back(std::move(name));
     }
   };
-  for (const nlohmann::json& workload : result.at("observed").at("workloads")) {
-    for (const nlohmann::json& error : workload.value("errors", nlohmann::json::array())) {
-      const auto name = error.at("error").get<std::string>();
-      if (!is_corruption(name)) continue;
-      add("errors " + workload.at("name").get<std::string>(),
-          fmt::format("{} operations ended with the error '{}'", error.at("count").get<std::uint64_t>(), name));
+  for (const WorkloadTimeline& workload : result.observed.workloads) {
+    for (const ErrorCount& error : workload.errors) {
+      if (!is_corruption(error.error)) continue;
+      add("errors " + workload.name, fmt::format("{} operations ended with the error '{}'", error.count, error.error));
     }
   }
-  const nlohmann::json leaks = result.value("/run/secrets/found"_json_pointer, nlohmann::json::array());
-  if (!leaks.empty()) add("no_secret_leaked", leaks.front().get<std::string>());
+  const std::optional<RunRecord::SecretSearch>& secrets = result.run.secrets;
+  if (secrets && !secrets->found.empty()) add("no_secret_leaked", secrets->found.front());
 }
 
 // The failed checks become the evidence. They are not violations, because the gate has its own rule for them.
-void mark_known_defect(const nlohmann::json& result, Attempt& attempt) {
+void mark_known_defect(const RunResult& result, Attempt& attempt) {
   attempt.status = Status::kKnownDefect;
   attempt.facts.violations.clear();
-  attempt.why = shortened(result.at("known_defect").get<std::string>());
+  attempt.why = shortened(result.known_defect);
   attempt.cause = attempt.why;
-  for (const nlohmann::json& check : result.at("verdict").at("results")) {
-    if (check.at("judgement") != "fail") continue;
-    attempt.evidence.push_back(
-        shortened(check.at("check").get<std::string>() + ": " + check.at("summary").get<std::string>()));
+  for (const CheckResult& check : result.verdict.results) {
+    if (check.judgement == Judgement::kFail) attempt.evidence.push_back(shortened(check.check + ": " + check.summary));
   }
 }
 
@@ -218,27 +195,13 @@ Attempt of_broken(const Ended& ended, Attempt attempt) {
   return attempt;
 }
 
-void prefer_inconclusive_check(const nlohmann::json& result, Attempt& attempt) {
+void prefer_inconclusive_check(const RunResult& result, Attempt& attempt) {
   if (attempt.status != Status::kFailed || !attempt.facts.missed_only_limits || !attempt.facts.violations.empty())
     return;
-  const nlohmann::json& checks = result.at("verdict").at("results");
-  if (std::ranges::none_of(checks, [](const nlohmann::json& check) { return check.at("judgement") == "inconclusive"; }))
-    return;
+  if (std::ranges::count(result.verdict.results, Judgement::kInconclusive, &CheckResult::judgement) == 0) return;
   attempt.status = Status::kInconclusive;
   attempt.evidence = {attempt.why};
   explain(result, attempt);
-}
-
-// A verdict is as bad as the worst of its checks, or worse.
-std::string contradiction_in(const nlohmann::json& result) {
-  const auto judgement = result.at("judgement").get<std::string>();
-  const auto rank = [](const std::string& word) { return word == "fail" ? 2 : word == "pass" ? 0 : 1; };
-  for (const nlohmann::json& check : result.at("verdict").at("results")) {
-    const auto said = check.at("judgement").get<std::string>();
-    if (rank(said) <= rank(judgement)) continue;
-    return fmt::format("it says {}, and its check {} says {}", judgement, check.at("check").get<std::string>(), said);
-  }
-  return "";
 }
 
 }  // namespace
@@ -263,27 +226,23 @@ std::string without_numbers(std::string_view text) {
   return out;
 }
 
-Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name, bool is_measured) {
-  try {
-    if (result.at("format") != kRunResultFormat) return fail(ErrorKind::kInput, "{} is not {}", name, kRunResultFormat);
-    if (const std::string wrong = contradiction_in(result); !wrong.empty()) {
-      return fail(ErrorKind::kInput, "{} contradicts itself: {}", name, wrong);
-    }
-    Attempt attempt;
-    attempt.status = status_of(result.at("judgement").get<std::string>());
-    attempt.facts = facts_of(result);
-    attempt.started = result.at("run").at("started").get<std::string>();
-    if (attempt.status == Status::kFailed && !result.value("known_defect", "").empty()) {
-      mark_known_defect(result, attempt);
-    } else if (attempt.status != Status::kPassed) {
-      explain(result, attempt);
-      add_unchecked_violations(result, attempt);
-      if (is_measured) prefer_inconclusive_check(result, attempt);
-    }
-    return attempt;
-  } catch (const nlohmann::json::exception& problem) {
-    return fail(ErrorKind::kInput, "{}: {}", name, problem.what());
+Attempt attempt_of(const RunResult& result, bool is_measured) {
+  Attempt attempt;
+  attempt.status = status_of(result.judgement);
+  attempt.facts = facts_of(result);
+  attempt.started = result.run.started;
+  if (attempt.status == Status::kFailed && !result.known_defect.empty()) {
+    mark_known_defect(result, attempt);
+  } else if (attempt.status != Status::kPassed) {
+    explain(result, attempt);
+    add_unchecked_violations(result, attempt);
+    if (is_measured) prefer_inconclusive_check(result, attempt);
   }
+  return attempt;
+}
+
+Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name, bool is_measured) {
+  return attempt_of(CHAMBER_TRY(run_result_from_json(result, name)), is_measured);
 }
 
 Attempt attempt_of(const Ended& ended) {

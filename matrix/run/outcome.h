@@ -7,6 +7,7 @@
 #include <string>
 
 #include "harness/process/process.h"
+#include "harness/result/run_result.h"
 #include "matrix/result.h"
 
 namespace chamber::matrix {
@@ -26,7 +27,9 @@ struct Ended {
 // What follows "not run: " in a message of the harness; none when it is another.
 [[nodiscard]] std::optional<std::string> why_not_run(std::string_view message);
 
-// A run's result (chamber-result/1) on its own, as the gate takes it too. kInput when it can't be read.
+// A run's result on its own, as the gate takes it too.
+[[nodiscard]] Attempt attempt_of(const RunResult& result, bool is_measured = false);
+// kInput when it can't be read.
 [[nodiscard]] Result<Attempt> attempt_from_result(const nlohmann::json& result, std::string_view name,
                                                   bool is_measured = false);
 

@@ -24,30 +24,19 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 nlohmann::json result_json(const std::string& judgement) {
-  return {{"format", "chamber-result/1"},
-          {"judgement", judgement},
-          {"reasons", nlohmann::json::array()},
-          {"run",
-           {{"bring_up", {{"total_s", 1.5}}},
-            {"duration_s", 2.0},
-            {"seed", 7},
-            {"started", "2026-11-21T12:00:00.000Z"},
-            {"command", "chamber run x --seed 7"},
-            {"engines", nlohmann::json::array()},
-            {"faults", nlohmann::json::array()}}},
-          {"verdict",
-           {{"results",
-             {{{"check", "outage vault.register"},
-               {"judgement", judgement},
-               {"summary", "One outage of 12.5 s."},
-               {"evidence", {"first failure at 3.1 s"}},
-               {"budget",
-                {{"name", "outage vault.register"},
-                 {"limit", 10.0},
-                 {"observed", 12.5},
-                 {"unit", "s"},
-                 {"upper", true}}}}}}}},
-          {"observed", {{"workloads", nlohmann::json::array()}, {"faults", nlohmann::json::array()}}}};
+  CheckResult outage;
+  outage.check = "outage vault.register";
+  if (judgement != "inconclusive") outage.judgement = judgement == "pass" ? Judgement::kPass : Judgement::kFail;
+  outage.summary = "One outage of 12.5 s.";
+  outage.evidence = {"first failure at 3.1 s"};
+  outage.budget = Budget{outage.check, 10, 12.5, "s", "scenario"};
+  RunResult result{.judgement = outage.judgement, .verdict = Verdict::of({outage})};
+  result.run.bring_up.total_s = 1.5;
+  result.run.duration_s = 2;
+  result.run.seed = 7;
+  result.run.started = "2026-11-21T12:00:00.000Z";
+  result.run.command = "chamber run x --seed 7";
+  return to_json(result);
 }
 
 struct Quiet : Watcher {

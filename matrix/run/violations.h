@@ -9,9 +9,6 @@
 
 namespace chamber::matrix {
 
-// True when a failure of this check is a violation. `check` is named as in a verdict: "no_lost_acks vault.register".
-[[nodiscard]] bool is_of_safety(std::string_view check);
-
 // True when an operation with this class of error, such as "torn object", returned corrupt data.
 [[nodiscard]] bool is_corruption(std::string_view error);
 

@@ -29,7 +29,7 @@ bool is_counted_loss(const Symptom& symptom) {
 // Lost data comes first, also if it is not the reason for the verdict. A loss within an RPO is the scenario's purpose.
 std::string headline_with_loss(const Report& report, std::string headline) {
   for (const Symptom& loss : losses_of(report.verdict)) {
-    if (is_check_of_kind(*loss.check, "lost_since") && report.record.substrate != "attached") continue;
+    if (loss.check->is("lost_since") && report.record.substrate != "attached") continue;
     if (headline.find(loss.text) == std::string::npos) headline.insert(0, loss.text + " ");
     add_sentence(headline, other_clients_warning(report, loss));
     break;
@@ -47,8 +47,9 @@ std::string data_sentences(const Verdict& verdict) {
   add_sentence(text, first_sentences(found));
   add_sentence(text, intact_data_sentences(verdict));
   if (!text.empty()) return text;
-  return std::ranges::any_of(verdict.results, is_check_of_data) ? "No enforced check confirmed that the data is intact."
-                                                                : "This run did not check for lost or stale data.";
+  return std::ranges::any_of(verdict.results, [](const CheckResult& check) { return check.kind().is_of_data(); })
+             ? "No enforced check confirmed that the data is intact."
+             : "This run did not check for lost or stale data.";
 }
 
 // Those that neither the headline nor the line on data has.

@@ -48,7 +48,7 @@ LossTriggers triggers_of(const Report& report, const Symptom& loss) {
   LossTriggers found;
   for (const FaultSpan& fault : report.timeline.faults) {
     if (fault.end_s.value_or(from_s) < from_s || fault.start_s > until_s || !can_affect(fault.name, workload)) continue;
-    const language::FaultEffects effects = effects_of(fault.name.substr(0, fault.name.find(' ')));
+    const language::FaultEffects effects = effects_of(fault.kind);
     found.faults.push_back(fault.name);
     found.crash = found.crash || effects.ends_processes;
     found.power_loss = found.power_loss || effects.loses_unsynced_data;
@@ -140,7 +140,7 @@ std::string loss_details(const Symptom& loss) {
   const CheckResult& check = *loss.check;
   const Violation& lost = *loss.violation;
   const std::string writes =
-      is_check_of_kind(check, "no_lost_acks") && check.rolled_back_by.empty()
+      check.is("no_lost_acks") && check.rolled_back_by.empty()
           ? fmt::format("{} of {}", count_text(lost.count), plural(check.operations, "acknowledged write"))
           : plural(lost.count, "acknowledged write");
   std::string text = fmt::format("{} lost {}", subject_of_check(check), writes);

@@ -7,6 +7,7 @@
 
 #include "harness/check/events/event_notes.h"
 #include "harness/document/quantity.h"
+#include "harness/result/data_loss.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
@@ -100,8 +101,7 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
     const LossAdvice advice = loss_advice(report, symptom);
     return {symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
   }
-  const OutageSpan* const outage =
-      is_check_of_kind(*symptom.check, "outage") ? deciding_outage(report, symptom) : nullptr;
+  const OutageSpan* const outage = symptom.check->is("outage") ? deciding_outage(report, symptom) : nullptr;
   if (outage == nullptr) return {symptom.text, symptom.cause, symptom.next};
   const std::string zone = lost_zone_cause(report, subject_of_check(*symptom.check), outage->start_s, outage->end_s);
   if (!zone.empty()) return {symptom.text, zone, kSpreadAdvice};
@@ -134,8 +134,7 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
   }
   if (const std::string defect = known_defect_of(report); !defect.empty()) {
     // This advice is about the defect itself, and has the evidence and the setting that avoids it.
-    const OutageSpan* const outage =
-        is_check_of_kind(*gravest.check, "outage") ? deciding_outage(report, gravest) : nullptr;
+    const OutageSpan* const outage = gravest.check->is("outage") ? deciding_outage(report, gravest) : nullptr;
     if (outage != nullptr && outage_advice(report, *outage).lacked_api) {
       add_sentence(diagnosis.cause, as_sentence("A known defect of the server: " + defect));
       return diagnosis;
@@ -212,8 +211,8 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
 
 // For a run in which no check found anything.
 std::string next_step_of_pass(const Report& report) {
-  const auto is_rolled_back = [](const CheckResult& check) { return !check.rolled_back_by.empty(); };
-  if (!losses_of(report.verdict).empty() || std::ranges::any_of(report.verdict.results, is_rolled_back))
+  const auto is_gone = [](const DataLoss& loss) { return loss.state >= LossState::kRolledBack; };
+  if (std::ranges::any_of(data_loss(report.verdict), is_gone))
     return "Decide whether you can afford to lose the writes that this scenario allows to be lost.";
   if (!scaled_limits_sentence(report).empty()) return "To test your own objective, write it as the check's limit.";
   if (!report.overload.empty()) return "Remove the overload and run again.";
@@ -244,8 +243,8 @@ RunDiagnosis diagnose_pass(const Report& report) {
       fmt::format("Every check passed. The longest outage was {}{}.", seconds_text(longest->length_s()),
                   limit && longest->length_s() <= *limit ? ", within the limit of " + seconds_text(*limit) : "");
   const bool is_limited = std::ranges::any_of(report.verdict.results, [&](const CheckResult& check) {
-    return check.check == "outage " + workload->name || (check.check.starts_with("outage " + workload->name + " ") &&
-                                                         check.budget && check.budget->limit >= longest->length_s());
+    return check.is("outage") && check.subject() == workload->name &&
+           (check.scope().empty() || (check.budget && check.budget->limit >= longest->length_s()));
   });
   if (!is_limited) diagnosis.next = "No `outage` check limits this downtime. Add one if it matters.";
   add_sentence(diagnosis.next, outage_advice(report, *longest).cause);

@@ -8,6 +8,7 @@
 
 #include "chaos/fault.h"
 #include "harness/base/utf8.h"
+#include "harness/result/data_loss.h"
 #include "reports/answer/symptoms.h"
 #include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
@@ -26,14 +27,13 @@ std::string spoken_list(std::vector<std::string> items) {
 }
 
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
-  const std::string kind = fault.name.substr(0, fault.name.find(' '));
-  const ActionDefinition* const known = find_fault(kind);
+  const ActionDefinition* const known = find_fault(fault.kind);
   const std::string verb = known == nullptr ? "" : known->spec.verb;
-  std::string text = verb.empty() ? fmt::format("ran \"{}\"", fault.name) : verb + fault.name.substr(kind.size());
+  std::string text = verb.empty() ? fmt::format("ran \"{}\"", fault.name) : verb + fault.rest_of_name();
   if (!fault.proved.value_or(false)) return fmt::format("tried \"{}\" at {:.1f} s", fault.name, fault.start_s);
   for (const RoleSpan& role : timeline.roles) {
     const bool held = role.start_s <= fault.start_s && fault.start_s < role.end_s;
-    if (held && is_leading_role(role.role) && fault.name == kind + " " + role.holder) {
+    if (held && is_leading_role(role.role) && fault.name == fault.kind + " " + role.holder) {
       text += fmt::format(" (the {})", role.role.substr(role.role.rfind('.') + 1));
     }
   }
@@ -48,7 +48,7 @@ std::string faults_clause(const Timeline& timeline) {
     return spoken_list(clauses);
   }
   std::set<std::string> kinds;
-  for (const FaultSpan& fault : timeline.faults) kinds.insert(fault.name.substr(0, fault.name.find(' ')));
+  for (const FaultSpan& fault : timeline.faults) kinds.insert(fault.kind);
   return fmt::format("ran {} faults and actions ({})", timeline.faults.size(), fmt::join(kinds, ", "));
 }
 
@@ -106,16 +106,12 @@ std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& 
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }
 
-// Every such check of the workload passed, and there is one.
-bool is_verified(const Verdict& verdict, const std::string& workload, std::string_view kind) {
+// Every check that forbids stale reads passed, and there is one.
+bool were_reads_fresh(const std::vector<const CheckResult*>& checks) {
   bool verified = false;
-  for (const CheckResult& check : verdict.results) {
-    if (subject_of_check(check) != workload) continue;
-    if (check.violation(ViolationClass::kLost) != nullptr) return false;
-    if (!is_check_of_kind(check, kind) && !is_check_of_kind(check, "linearizable")) continue;
-    if (check.judgement != Judgement::kPass || !check.not_enforced.empty() || !check.rolled_back_by.empty()) {
-      return false;
-    }
+  for (const CheckResult* const check : checks) {
+    if (!check->is("no_stale_reads") && !check->is("linearizable")) continue;
+    if (check->own_judgement() != Judgement::kPass) return false;
     verified = true;
   }
   return verified;
@@ -193,24 +189,24 @@ std::string error_sentences(const Report& report) {
 std::string intact_data_sentences(const Verdict& verdict) {
   std::map<std::string, std::vector<const CheckResult*>> by_workload;
   for (const CheckResult& check : verdict.results) {
-    if (is_check_of_data(check)) by_workload[subject_of_check(check)].push_back(&check);
+    if (check.kind().is_of_data()) by_workload[subject_of_check(check)].push_back(&check);
   }
   std::map<std::string, std::vector<std::string>> by_claim;
   for (const auto& [workload, checks] : by_workload) {
-    const auto loss =
-        std::ranges::find_if(checks, [](const CheckResult* one) { return is_check_of_kind(*one, "lost_since"); });
-    const bool all_passed = std::ranges::all_of(
-        checks, [](const CheckResult* one) { return one->judgement == Judgement::kPass && one->not_enforced.empty(); });
-    if (loss != checks.end() && (*loss)->judgement == Judgement::kPass && (*loss)->budget) {
-      by_claim[fmt::format("The data loss (RPO) was {}", budget_text(*(*loss)->budget).observed)].push_back(workload);
-    } else if (loss == checks.end() && is_verified(verdict, workload, "no_lost_acks")) {
-      const bool fresh = is_verified(verdict, workload, "no_stale_reads");
-      by_claim[fresh ? "No data was lost and no read was stale" : "No data was lost"].push_back(workload);
+    const DataLoss loss = data_loss(verdict, checks.front()->subject());
+    const auto limit =
+        std::ranges::find_if(checks, [](const CheckResult* one) { return one->kind().has(CheckKind::kLimitsLoss); });
+    const bool all_passed =
+        std::ranges::all_of(checks, [](const CheckResult* one) { return one->own_judgement() == Judgement::kPass; });
+    if (limit != checks.end() && (*limit)->judgement == Judgement::kPass && (*limit)->budget) {
+      by_claim[fmt::format("The data loss (RPO) was {}", budget_text(*(*limit)->budget).observed)].push_back(workload);
+    } else if (loss.state == LossState::kNone) {
+      by_claim[were_reads_fresh(checks) ? "No data was lost and no read was stale" : "No data was lost"].push_back(
+          workload);
     } else if (all_passed) {
-      const bool restored =
-          std::ranges::any_of(checks, [](const CheckResult* one) { return !one->rolled_back_by.empty(); });
-      by_claim[restored ? "Apart from the writes that the restore took back, every check of data passed"
-                        : "Every check of data passed"]
+      by_claim[loss.state == LossState::kRolledBack
+                   ? "Apart from the writes that the restore took back, every check of data passed"
+                   : "Every check of data passed"]
           .push_back(workload);
     }
   }

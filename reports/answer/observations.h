@@ -11,7 +11,7 @@ namespace chamber {
 [[nodiscard]] std::string test_sentences(const Timeline& timeline);
 [[nodiscard]] std::string downtime_sentences(const Report& report);
 [[nodiscard]] std::string error_sentences(const Report& report);
-// Only what enforced checks have verified: "No data was lost in vault.register."
+// Only what checks have verified: "No data was lost in vault.register."
 [[nodiscard]] std::string intact_data_sentences(const Verdict& verdict);
 
 // The workload of the gravest failed check, or else the one that suffered most. Null without a workload.

@@ -106,13 +106,13 @@ std::string lag_sentence(const History& history, const Report& report, const Ser
 std::string silence_sentence(const Report& report) {
   const std::vector<FaultSpan>& faults = report.timeline.faults;
   const auto closes_connections = [](const FaultSpan& fault) {
-    const language::FaultEffects effects = effects_of(fault.name.substr(0, fault.name.find(' ')));
+    const language::FaultEffects effects = effects_of(fault.kind);
     return effects.ends_processes && !effects.silences && !effects.replaces_pod;
   };
   if (std::ranges::all_of(faults, closes_connections))
     return "No fault made a host silent or a standby lag, so timeouts and reads from standbys were not tested.";
   const FaultSpan& fault = faults.front();
-  const bool isolates = fault.name.starts_with("partition ") && report.plan.at("faults[0].to").empty();
+  const bool isolates = fault.kind == "partition" && report.plan.at("faults[0].to").empty();
   if (faults.size() != 1 || !isolates || !fault.proved.value_or(false) || !fault.end_s) return "";
   const bool closed = report.plan.at("faults[0].target").ends_with(".primary") &&
                       report.plan.at("stack.loadbalancer.sessions") == "close";

@@ -30,10 +30,6 @@ struct Symptom {
 // The lost writes of each workload, whatever their check concluded. Each has its violation.
 [[nodiscard]] std::vector<Symptom> losses_of(const Verdict& verdict);
 
-// A model of `chamber check` counts as the check that it runs.
-[[nodiscard]] bool is_check_of_kind(const CheckResult& check, std::string_view kind);
-// Of a load's data, so not `replicas agree`.
-[[nodiscard]] bool is_check_of_data(const CheckResult& check);
 // CheckResult::subject(), or "the workload".
 [[nodiscard]] std::string subject_of_check(const CheckResult& check);
 // With a full stop, and short enough for the first screen.

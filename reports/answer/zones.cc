@@ -26,7 +26,7 @@ std::map<std::string, PodNames> pods_by_zone(const RunRecord& record) {
   return zones;
 }
 
-// The words of a fault's name, or the holders of a role.
+// The holders of a role.
 PodNames names_among(std::string text) {
   std::ranges::replace(text, ',', ' ');
   std::istringstream words(text);
@@ -36,10 +36,10 @@ PodNames names_among(std::string text) {
 }
 
 bool takes_zone_of(const FaultSpan& fault, const PodNames& pods) {
-  const ActionDefinition* const known = find_fault(fault.name.substr(0, fault.name.find(' ')));
+  const ActionDefinition* const known = find_fault(fault.kind);
   return known != nullptr && known->spec.effects.silences && fault.name.ends_with(kZoneSuffix) &&
          fault.proved.value_or(false) &&
-         std::ranges::any_of(names_among(fault.name), [&](const std::string& name) { return pods.contains(name); });
+         std::ranges::any_of(fault.nodes, [&](const std::string& name) { return pods.contains(name); });
 }
 
 // What the component cannot do without, if it is among `pods`.

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/check/windows.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/run/html_parts.h"
@@ -21,7 +22,7 @@ class LostZone : public testing::Test {
     report_.record.placement = {{"<worker>", "zone-a", {"postgres-0", "vault-0"}},
                                 {"worker2", "zone-b", {"postgres-1", "vault-1"}},
                                 {"worker3", "zone-a", {"postgres-2", "vault-2"}}};
-    report_.timeline.faults = {{"stop_node vault-0 (zone)", 5, 25, true, ""}};
+    report_.timeline.faults = {{"stop_node vault-0 (zone)", 5, 25, true, "", "stop_node", {"vault-0"}}};
     report_.timeline.roles = {{"postgres.primary", "postgres-0", 0, 6}, {"postgres.sync", "postgres-2", 0, 6}};
   }
   [[nodiscard]] std::string cause(const std::string& load) const { return lost_zone_cause(report_, load, 6, 30); }
@@ -41,7 +42,8 @@ TEST_F(LostZone, ExplainsAnOutageOnlyIfItHadTheQuorum) {
   EXPECT_EQ(cause("vault.register"), "The lost zone, zone-a, had 2 of the 3 nodes of vault, which needs 2.");
   EXPECT_EQ(lost_zone_cause(report_, "vault.register", 40, 50), "");
   for (const char* const name : {"stop_node vault-1 (zone)", "stop_node vault-0", "cordon vault-0 (zone)"}) {
-    report_.timeline.faults.front().name = name;
+    const FaultRecord fault = fault_named(name);
+    report_.timeline.faults = {{name, 5, 25, true, "", fault.kind, fault.nodes}};
     EXPECT_EQ(cause("vault.register"), "") << name;
   }
 }

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "harness/cell/node.h"
+#include "harness/result/run_record.h"
 #include "reports/run/plan_values.h"
-#include "reports/run/run_record.h"
 
 namespace chamber {
 

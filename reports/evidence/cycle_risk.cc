@@ -31,7 +31,7 @@ std::string cycle_risk_sentence(const Report& report) {
     if (outage == nullptr) continue;
     const double worst_s = worst_outage_s(*outage, cycle);
     for (const CheckResult& check : report.verdict.results) {
-      if (check.kind() != "outage" || check.subject() != workload.name || !check.budget || !check.not_enforced.empty())
+      if (!check.is("outage") || check.subject() != workload.name || !check.budget || !check.not_enforced.empty())
         continue;
       if (outage->length_s() > check.budget->limit || worst_s <= check.budget->limit) continue;
       return fmt::format(

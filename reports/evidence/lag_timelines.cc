@@ -35,8 +35,7 @@ std::vector<LagTimeline> lag_timelines(const History& history, const Verdict& ve
       if (auto points = lag_points(samples, history.origin); !points.empty()) lag.nodes[node] = std::move(points);
     }
     for (const CheckResult& check : verdict.results) {
-      if (check.kind() == kReplicationLag && check.subject() == component && check.budget)
-        lag.limit_s = check.budget->limit;
+      if (check.is(kReplicationLag) && check.subject() == component && check.budget) lag.limit_s = check.budget->limit;
     }
     if (!lag.nodes.empty()) all.push_back(std::move(lag));
   }

@@ -58,10 +58,6 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
   }
 }
 
-const OutageSpan* longest_outage(const WorkloadTimeline& workload) {
-  return workload.outages.empty() ? nullptr : &*std::ranges::max_element(workload.outages, {}, &OutageSpan::length_s);
-}
-
 std::optional<double> outage_limit_s(const Verdict& verdict, const std::string& workload) {
   for (const CheckResult& check : verdict.results) {
     if (check.budget && check.budget->name == "outage " + workload) return check.budget->limit;

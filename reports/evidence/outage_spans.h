@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "harness/result/downtime.h"
 #include "reports/run/report.h"
 
 namespace chamber {
@@ -10,9 +11,6 @@ namespace chamber {
 // Fills in the outages of each workload of the timeline, with the options of its `outage` check if it has one.
 // `folder` has the logs that split them into parts.
 void add_outage_spans(const History& history, const std::filesystem::path& folder, Report& report);
-
-// Null when the workload had no outage.
-[[nodiscard]] const OutageSpan* longest_outage(const WorkloadTimeline& workload);
 
 // The limit for a single outage of any kind of operation; none when the verdict has no such budget.
 [[nodiscard]] std::optional<double> outage_limit_s(const Verdict& verdict, const std::string& workload);

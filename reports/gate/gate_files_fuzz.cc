@@ -7,9 +7,9 @@
 #include "harness/base/fuzzing.h"
 #include "harness/check/verdict.h"
 #include "harness/document/timestamp.h"
+#include "harness/result/run_record.h"
 #include "reports/gate/day.h"
 #include "reports/gate/gate.h"
-#include "reports/run/run_record.h"
 
 namespace chamber {
 namespace {

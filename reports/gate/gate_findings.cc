@@ -25,8 +25,6 @@ double percent(std::uint64_t part, std::uint64_t whole) {
   return whole == 0 ? 0 : 100.0 * static_cast<double>(part) / static_cast<double>(whole);
 }
 
-constexpr std::string_view kOutageOf = "outage ";  // begins the names of such budgets
-
 bool wanted(const GateRule& rule, std::string_view workload) {
   return matrix::fits_pattern(rule.workload.value_or("*"), workload);
 }
@@ -54,12 +52,12 @@ std::map<std::string, double> longest_outages(const GateRule& rule, const std::s
   for (const Measurement& one : measurements_of(cases)) {
     if (!matrix::fits_pattern(pattern, one.test.id)) continue;
     for (const matrix::BudgetSeen& budget : one.attempt.facts.budgets) {
-      if (!budget.name.starts_with(kOutageOf)) continue;
-      // The name may end in "reads" or "writes"; clients of the workload have the longest of them.
-      const std::string subject = budget.name.substr(kOutageOf.size());
-      const std::string workload = subject.substr(0, subject.find(' '));
-      if (!wanted(rule, workload) && !wanted(rule, subject)) continue;
-      double& most = longest[workload];
+      // The scope may be "reads" or "writes"; clients of the workload have the longest of them.
+      const CheckName name(budget.name);
+      if (name.word != "outage") continue;
+      const bool scope_is_wanted = !name.scope.empty() && wanted(rule, name.subject + " " + name.scope);
+      if (!wanted(rule, name.subject) && !scope_is_wanted) continue;
+      double& most = longest[name.subject];
       // One that was within its budget only as far as was seen may have been as long as that.
       most = std::max(most, budget.kept ? budget.observed : std::max(budget.observed, budget.limit));
     }
@@ -208,7 +206,7 @@ Finding outages(const GateRule&, const Cases& cases, const Surroundings&) {
   std::uint64_t known = 0;
   for (const Measurement& one : measurements_of(cases)) {
     for (const matrix::BudgetSeen& budget : one.attempt.facts.budgets) {
-      if (!budget.name.starts_with("outage")) continue;
+      if (CheckName(budget.name).word != "outage") continue;
       ++measured;
       if (budget.kept) continue;
       if (one.attempt.status == Status::kKnownDefect) {

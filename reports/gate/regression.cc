@@ -139,7 +139,7 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
     if (budget.unit == "operations") continue;  // how much was tried says nothing of how well it went
     all.push_back({scenario, budget.name, budget.unit, budget.observed});
   }
-  for (const matrix::Downtime& downtime : facts.downtimes) {
+  for (const Downtime& downtime : facts.downtimes) {
     const std::string name = "outage " + downtime.workload;
     if (facts.faults > 0 && std::ranges::count(all, name, &Measured::name) == 0)
       all.push_back({scenario, name, "s", downtime.seconds});

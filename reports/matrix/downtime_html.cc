@@ -63,7 +63,7 @@ class DotChart {
   }
 
   static std::string dot(const matrix::MeasuredRun& run, double left, double height) {
-    const matrix::Downtime& downtime = run.downtime;
+    const Downtime& downtime = run.downtime;
     const char* const style = run.inconclusive                          ? "doubtful"
                               : downtime.limit_s && !downtime.met_limit ? "missed"
                                                                         : "met";

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "harness/base/utf8.h"
 #include "reports/format/escape.h"
@@ -37,10 +38,20 @@ std::string runs_cell(const VariantSummary& variant) {
 }
 
 std::string loss_cell(const VariantSummary& variant) {
-  if (variant.loss_checked == 0) return "not checked";
-  const std::size_t unknown = variant.runs.size() - variant.loss_checked;
-  return count_text(variant.lost_writes) +
-         (unknown == 0 ? "" : fmt::format(" ({} not checked)", plural(unknown, "run")));
+  std::map<std::string, std::uint64_t> uncounted;
+  for (const matrix::MeasuredRun& run : variant.runs) {
+    if (run.downtime.lost_writes) continue;
+    const LossState state = run.downtime.data_loss.value_or(LossState::kNotChecked);
+    ++uncounted[state == LossState::kRolledBack   ? "rolled back"
+                : state == LossState::kNotChecked ? "not checked"
+                                                  : "unknown"];
+  }
+  if (variant.loss_checked == 0 && uncounted.size() < 2)
+    return uncounted.empty() ? "not checked" : uncounted.begin()->first;
+  std::vector<std::string> notes;
+  for (const auto& [why, runs] : uncounted) notes.push_back(plural(runs, "run") + " " + why);
+  if (variant.loss_checked == 0) return fmt::format("{}", fmt::join(notes, ", "));
+  return count_text(variant.lost_writes) + (notes.empty() ? "" : fmt::format(" ({})", fmt::join(notes, ", ")));
 }
 
 // The limit gets a column of its own, so that it hides no run and each run is on its true side.
@@ -144,7 +155,7 @@ std::vector<std::string> sentences(const DowntimeSummary& summary) {
   std::vector<std::string> lines;
   for (const VariantSummary& variant : summary.variants) {
     std::vector<std::string> parts;
-    for (matrix::DowntimePart part : variant.parts) {
+    for (DowntimePart part : variant.parts) {
       std::ranges::replace(part.phase, '_', ' ');
       parts.push_back(fmt::format("{} {}", part.phase, seconds_text(part.seconds)));
     }

@@ -54,7 +54,7 @@ void add_api_evidence(const History& history, const FaultRecord& fault, const la
 // For example, no node had the role of its target.
 bool was_not_injected(const FaultRecord& fault) {
   return fault.proof == nullptr && fault.undo == nullptr && fault.end != nullptr && fault.disproof != nullptr &&
-         !fault.disproof->detail.starts_with("outcome unknown");
+         !NotProvenNote::read(*fault.disproof).may_be_done;
 }
 
 void add_roles_and_faults(const History& history, RunEvidence& run) {

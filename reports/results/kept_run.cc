@@ -94,15 +94,15 @@ std::string run_id(const matrix::Facts& facts) {
 
 Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file, const std::string& release) {
   const std::string folder = std::filesystem::path(file).parent_path().string();
-  if (result.is_object() && result.value("format", json()) == "chamber-result/1") {
-    const Attempt attempt = CHAMBER_TRY(matrix::attempt_from_result(result, file));
+  if (is_run_result(result)) {
+    const RunResult given = CHAMBER_TRY(run_result_from_json(result, file));
+    const Attempt attempt = matrix::attempt_of(given);
     if (attempt.facts.is_broken_on_purpose()) return std::vector<KeptRun>();
-    const json& run = result.at("run");
-    const std::string family = run.at("scenario").value("family", "");
-    const std::string name = run.at("scenario").value("name", "");
+    const std::string& family = given.run.scenario.family;
+    const std::string& name = given.run.scenario.name;
     KeptRun kept = run_of(attempt, family.empty() ? name : family + "/" + name, folder, release);
     kept.variant = matrix::variant_of_command(kept.command);
-    kept.substrate = run.value("substrate", "");
+    kept.substrate = given.run.substrate;
     return with_times_in_utc({std::move(kept)}, file);
   }
   return with_times_in_utc(runs_of_matrix(CHAMBER_TRY(matrix::matrix_result_from_json(result, file)), folder, release),

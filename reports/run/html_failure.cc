@@ -33,8 +33,7 @@ std::string other_failures(const Verdict& verdict, const CheckResult& shown) {
 // The workload that the check names, otherwise the one with the most operations that were not ok.
 std::size_t workload_to_show(const std::vector<WorkloadTimeline>& workloads, const CheckResult& check) {
   const auto relevance = [&](const WorkloadTimeline& workload) {
-    const bool named = (check.check + " ").find(" " + workload.name + " ") != std::string::npos;
-    return std::pair(named, workload.fail + workload.unknown);
+    return std::pair(check.subject() == workload.name, workload.fail + workload.unknown);
   };
   return static_cast<std::size_t>(std::ranges::max_element(workloads, {}, relevance) - workloads.begin());
 }

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <vector>
 
+#include "harness/check/windows.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/html_parts.h"
@@ -28,7 +29,7 @@ std::string fault_row(const std::string& name, const std::string& resolved, cons
 // How much speaks for a span of the history being of a fault of the record. The history calls it by what it hit, or
 // by what it was asked for when it was not done; both have its proof.
 int likeness(const RunRecord::Fault& fault, const FaultSpan& span) {
-  const std::string kind = fault.name.substr(0, fault.name.find(' '));
+  const std::string kind = fault_named(fault.name).kind;
   const bool named = span.name == fault.name || span.name == kind || span.name.starts_with(kind + " " + fault.resolved);
   const bool proved = !fault.proof.empty() && fault.proof == span.proof;
   return (proved ? 2 : 0) + (named ? 1 : 0);

@@ -22,18 +22,6 @@ namespace chamber {
 [[nodiscard]] std::vector<std::string> logged_defect_texts(const std::filesystem::path& folder,
                                                            const RunRecord& record);
 
-enum class DefectOutcome : std::uint8_t {
-  kReproduced,      // one of its checks failed on an affected version
-  kNotReproduced,   // it explains no failed check, although the version is affected
-  kPassesOutside,   // the run passed on a version that is not affected
-  kNotApplicable,   // the run did not pass, and its version is not affected
-  kVersionUnknown,  // the server did not run, or the run does not record its version
-};
-
-struct DefectFinding {
-  DefectOutcome outcome = DefectOutcome::kVersionUnknown;
-  std::string text;  // one sentence for every report
-};
 // One finding for each of the record's known defects, in the same order.
 [[nodiscard]] std::vector<DefectFinding> defect_findings(const Report& report);
 

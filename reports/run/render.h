@@ -18,8 +18,6 @@ namespace chamber {
 
 // For programs.
 [[nodiscard]] std::string render_json(const Report& report);
-// harness/schemas/result.json as it should be.
-[[nodiscard]] std::string result_schema();
 
 // A short table for a pull request or a job summary.
 [[nodiscard]] std::string render_markdown(const Report& report);

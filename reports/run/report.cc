@@ -129,8 +129,7 @@ std::vector<std::string> stand_ins(const RunRecord& record) {
   std::vector<std::string> names;
   for (const auto& engine : record.engines) {
     if (engine.engine == kStandIn) names.push_back(engine.component);
-    // "vault (broken: drops_acknowledged_writes)"
-    if (engine.engine.find("(broken: ") != std::string::npos) names.push_back(engine.engine);
+    if (engine.is_broken_on_purpose()) names.push_back(engine.engine);
   }
   return names;
 }

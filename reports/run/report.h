@@ -7,9 +7,9 @@
 
 #include "harness/base/result.h"
 #include "harness/check/verdict.h"
+#include "harness/result/run_result.h"
 #include "reports/evidence/error_examples.h"
 #include "reports/run/plan_values.h"
-#include "reports/run/run_record.h"
 #include "reports/run/server_logs.h"
 #include "reports/run/timeline.h"
 
@@ -34,7 +34,6 @@ inline constexpr const char* kVerdictFile = "verdict.json";
 inline constexpr const char* kHistoryFile = "history.bin";
 inline constexpr const char* kHtmlFile = "report.html";
 inline constexpr const char* kJunitFile = "junit.xml";
-inline constexpr const char* kResultFile = "result.json";
 inline constexpr const char* kMarkdownFile = "summary.md";
 
 // Reads the three input files, the plan and the logs. The history must fit into memory, as for the checks.

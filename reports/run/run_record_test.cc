@@ -1,4 +1,4 @@
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

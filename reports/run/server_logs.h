@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 
 namespace chamber {
 

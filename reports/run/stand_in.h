@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 
 namespace chamber {
 

@@ -90,11 +90,8 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
 // The checks that every run has. The invariants of workloads and actions differ by scenario, so they are not among
 // them.
 bool is_automatic_pass(const CheckResult& result) {
-  constexpr auto kAutomatic = std::to_array<std::string_view>(
-      {"history complete", "harness in time", "service restored ", "faults proved", "nodes recovered",
-       "enough operations ", "no_secret_leaked", "replicas agree ", "no server crashed"});
   return result.judgement == Judgement::kPass && result.not_enforced.empty() &&
-         std::ranges::any_of(kAutomatic, [&](std::string_view name) { return result.check.starts_with(name); });
+         result.kind().has(CheckKind::kAutomatic);
 }
 
 std::string verdict_word(const Writer& writer, Judgement judgement) {

@@ -4,17 +4,8 @@
 #include <array>
 #include <limits>
 
-#include "harness/check/events/event_notes.h"
-#include "harness/check/noise/no_server.h"
-#include "harness/check/recovery/no_crash.h"
-#include "harness/check/recovery/nodes_recovered.h"
-#include "harness/check/replicas/replicas_agree.h"
-#include "harness/check/replication/lag_samples.h"
-#include "harness/check/service/alerted.h"
-#include "harness/check/service/disk_use.h"
-#include "harness/check/service/passes.h"
 #include "harness/check/windows.h"
-#include "harness/load/first_failures.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 namespace {
@@ -80,6 +71,8 @@ std::vector<FaultSpan> faults_of(const History& about) {
   for (const FaultRecord& fault : fault_records(about)) {
     FaultSpan& span = faults.emplace_back();
     span.name = fault.what;
+    span.kind = fault.kind;
+    span.nodes = fault.nodes;
     span.start_s = since_s(about.origin, fault.from);
     if (fault.end != nullptr) span.end_s = since_s(about.origin, fault.to);
     if (const Event* const measured = fault.disproof != nullptr ? fault.disproof : fault.proof) {
@@ -118,14 +111,7 @@ std::vector<Mark> marks_of(const History& about) {
     const double at = since_s(about.origin, event.at);
     if (event.kind == EventKind::kPhase) marks.push_back({at, event.subject + " " + event.detail});
     if (event.kind == EventKind::kBroken) marks.push_back({at, "broken: " + event.detail});
-    const bool is_for_a_check =
-        event.subject.starts_with(kDiskUseNote) || event.subject.starts_with(kLogPositionNote) ||
-        event.subject.starts_with(kTestRoundNote) || event.subject.starts_with(kHealthyNode) ||
-        event.subject.starts_with(kComponentOfLoad) || event.subject == kAlertsSeen ||
-        event.subject.starts_with(kLoggedEventNote) || event.subject.starts_with(kReplicasAgree) ||
-        event.subject == kNoServerCrashed || event.subject == kCrashNote || event.subject == kFaultNote ||
-        event.subject.starts_with(load::kFirstFailureNote);
-    if (event.kind == EventKind::kNote && !is_for_a_check) {
+    if (event.kind == EventKind::kNote && is_on_timeline(event)) {
       marks.push_back({at, event.detail.empty() ? event.subject : event.subject + ": " + event.detail});
     }
   }

@@ -8,6 +8,7 @@
 
 #include "fixtures/servers/version.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/kinds.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/events/validate_triggers.h"
@@ -108,7 +109,7 @@ class Validation {
   void skip_invariants() {
     const std::vector<std::string> known = invariants();
     for (const SkippedInvariant& skipped : scenario_.skip_invariants) {
-      if (!names_any(*skipped.check, known) && !is_check_of_nodes(*skipped.check)) {
+      if (!names_any(*skipped.check, known) && !is_unlisted_check(*skipped.check, CheckKind::kSkippable)) {
         mistakes_.add(skipped.check.source, fmt::format("{} is not an invariant of this scenario; use one of {}",
                                                         quote(*skipped.check), fmt::join(known, ", ")));
       } else if (names_any(*skipped.check, listed())) {
@@ -173,24 +174,24 @@ class Validation {
   }
 
   [[nodiscard]] bool is_check_of_a_workload(const std::string& name) const {
-    const std::size_t blank = name.find(' ');
-    const WorkloadSpec* const workload = vocabulary_.workload(name.substr(blank + 1));
-    return workload != nullptr && std::ranges::find(workload->models, name.substr(0, blank)) != workload->models.end();
+    const CheckName check(name);
+    const WorkloadSpec* const workload = vocabulary_.workload(check.subject);
+    return workload != nullptr && check.scope.empty() && std::ranges::count(workload->models, check.word) > 0;
   }
 
-  [[nodiscard]] bool is_check_of_nodes(const std::string& name) const {
-    const std::string replicas = "replicas agree";
-    if (name == "no server crashed" || name == replicas) return true;
-    if (!names_check(replicas, name)) return false;
-    const std::string compared = name.substr(replicas.size() + 1);
-    return vocabulary_.component(compared) != nullptr || vocabulary_.workload(compared) != nullptr;
+  // Whether it names a check with that trait, whatever the scenario lists and loads.
+  [[nodiscard]] bool is_unlisted_check(const std::string& name, CheckKind::Trait trait) const {
+    const CheckName check(name);
+    if (!check.kind->has(trait)) return false;
+    if (name == check.word) return true;
+    return check.kind->has(CheckKind::kOfNodes) && check.scope.empty() &&
+           (vocabulary_.component(check.subject) != nullptr || vocabulary_.workload(check.subject) != nullptr);
   }
 
   // Each name must stand for a check that the run has.
   void need_checks(const Located<std::vector<std::string>>& names) {
     for (const std::string& name : *names) {
-      if (name == "nodes recovered" || name == "no split brain" || is_check_of_nodes(name) ||
-          names_any(name, listed()) || names_any(name, invariants()))
+      if (is_unlisted_check(name, CheckKind::kImplied) || names_any(name, listed()) || names_any(name, invariants()))
         continue;
       mistakes_.add(
           names.source,

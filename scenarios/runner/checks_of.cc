@@ -54,7 +54,7 @@ Result<std::vector<Check>> make_checks(const language::CheckRequest& request) {
   }
   std::vector<Check> checks = CHAMBER_TRY(word->make(request));
   // An outage that is too long already stays too long.
-  if (word->of_service && request.entry.kind != "outage")
+  if (CheckName(request.entry.kind).kind->has(CheckKind::kRetryable) && request.entry.kind != "outage")
     std::ranges::transform(checks, checks.begin(), unless_stopped);
   return checks;
 }
@@ -168,8 +168,7 @@ std::vector<Check> unlisted_checks(const language::Plan& plan, const NamedBudget
 
 // A new connection may reach another server than the load's connections do.
 void include_probe_reads(Check& check) {
-  const std::string kind = check.name.substr(0, check.name.find(' '));
-  if (kind != "linearizable" && kind != "valid_reads" && kind != "no_stale_reads" && kind != "staleness") return;
+  if (!CheckName(check.name).kind->has(CheckKind::kUsesProbeReads)) return;
   check.run = [run = check.run](const History& history) {
     return history.find_name(kProbeRead) ? run(with_probe_reads(history)) : run(history);
   };
@@ -201,8 +200,7 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   }
   for (const language::LoadEntry& entry : plan.load) {
     for (Check& check : checks) {
-      const bool is_about_it = (check.name + " ").find(" " + *entry.name() + " ") != std::string::npos;
-      if (is_about_it) check = unless_driver_broken(std::move(check), *entry.name());
+      if (CheckName(check.name).subject == *entry.name()) check = unless_driver_broken(std::move(check), *entry.name());
     }
     checks.push_back(driver_conduct_check(*entry.name()));
     checks.push_back(independent_reads_check(*entry.name()));

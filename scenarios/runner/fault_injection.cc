@@ -66,13 +66,13 @@ void FaultInjection::record(EventKind kind, const std::string& detail, Instant a
 }
 
 void FaultInjection::not_done(const Error& why, Instant started, bool may_be_done) {
-  const std::string text = fmt::format("{}: {}", may_be_done ? "outcome unknown" : "not done", why.message());
+  const std::string text = NotProvenNote{why.message(), may_be_done}.text();
   record(EventKind::kFaultStart, "", started);
-  record(EventKind::kFaultNotProved, may_be_done ? text : why.message());
-  tell(text);
+  record(EventKind::kFaultNotProved, text);
+  tell(may_be_done ? text : "not done: " + text);
   // It may have cancelled the recovery from an earlier fault.
   const std::vector<std::string> lost = context_.states.end(index_, {}, request_.stop);
-  record(EventKind::kFaultEnd, lost.empty() ? "" : fmt::format("{}{}", kNotRecovered, fmt::join(lost, "; ")));
+  record(EventKind::kFaultEnd, lost.empty() ? "" : NotRecoveredNote::of(lost).text());
 }
 
 void FaultInjection::not_completed(const Fault& fault, const Error& why, Instant started) {
@@ -121,7 +121,7 @@ void FaultInjection::post(EventBoard::Kind kind) {
 void FaultInjection::record_seen(const language::Trigger& trigger, const Occurrence& event, const char* effect) {
   const std::string what = fmt::format("{}{}{}", language::to_text(trigger), event.nodes.empty() ? "" : " on ",
                                        fmt::join(event.nodes, ", "));
-  const std::string text = event_seen_text(now() - event.not_before, what, subject_ + " " + effect);
+  const std::string text = EventSeenNote{now() - event.not_before, what, subject_ + " " + effect}.text();
   context_.recorder.event(EventKind::kNote, kEventSeenNote, text, event.seen);
   context_.tell(text);
 }
@@ -251,7 +251,7 @@ Result<std::string> FaultInjection::undo(Fault& fault) {
   if (!undone && (!is_start_failure(undone.error()) || !is_of_servers(undone.error()))) {
     context_.states.keep_affected(nodes_);
     for (const std::string& problem : context_.states.end(index_, {}, request_.stop))
-      tell(std::string(kNotRecovered) + problem);
+      tell(NotRecoveredNote{problem}.text());
     return tl::unexpected(undone.error());
   }
   post(EventBoard::Kind::kEndOf);
@@ -261,7 +261,7 @@ Result<std::string> FaultInjection::undo(Fault& fault) {
   std::vector<std::string> lost = context_.states.end(index_, fault.restarted(), request_.stop);
   if (lost.empty()) return std::string(kUndone);
   if (!undone) lost.push_back(undone.error().message());
-  return fmt::format("{}{}", kNotRecovered, fmt::join(lost, "; "));
+  return NotRecoveredNote::of(lost).text();
 }
 
 }  // namespace chamber

@@ -36,12 +36,7 @@ struct CheckWord {
   CheckSpec spec;
   // kHarness when the plan was made with another vocabulary.
   std::function<Result<std::vector<Check>>(const CheckRequest&)> make;
-  // How soon, how often or by whom, which a slow machine can break and a second try make good. What holds of the data
-  // itself is broken for good.
-  bool of_service = false;
 };
-
-inline constexpr bool kOfService = true;
 
 [[nodiscard]] const std::vector<CheckWord>& check_words();
 

@@ -95,8 +95,7 @@ CheckWord roles_changed_word() {
            .parameters = {within, times},
            .needs_fault = true,
            .least_nodes = 2},
-          roles_changed,
-          kOfService};
+          roles_changed};
 }
 
 Result<AlertedOptions> alerted_options(const CheckEntry& entry) {
@@ -142,8 +141,7 @@ CheckWord alerted_word() {
                           soon("clears_within", "The limit for the alert to clear, from the end of the fault.")},
            .needs_fault = true,
            .needs = components_that([](const ComponentSpec& one) { return one.monitors; }).front()},
-          alerted,
-          kOfService};
+          alerted};
 }
 
 Result<std::vector<Check>> lost_since(const CheckRequest& request) {
@@ -179,8 +177,7 @@ CheckWord passes_word() {
            .doc = "A test command of your own service passes. It runs before, during and after the load.",
            .subject = Subject::kTest,
            .parameters = {when}},
-          passes,
-          kOfService};
+          passes};
 }
 
 }  // namespace
@@ -191,8 +188,7 @@ std::vector<CheckWord> fault_checks() {
             .doc = "The role stays with the node that has it before the first fault.",
             .subject = Subject::kRole,
             .needs_fault = true},
-           roles_kept,
-           kOfService},
+           roles_kept},
           {{.name = "upheld",
             .doc = "Every guarantee that the action verified held.",
             .subject = Subject::kFault,

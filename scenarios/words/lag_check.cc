@@ -26,8 +26,7 @@ CheckWord replication_lag_word() {
            .subject = Subject::kComponent,
            .parameters = {at_most_parameter()},
            .least_nodes = 2},
-          replication_lag,
-          kOfService};
+          replication_lag};
 }
 
 }  // namespace chamber::language

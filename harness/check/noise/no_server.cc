@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "harness/check/kinds.h"
 #include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 
@@ -92,7 +93,7 @@ void NoServer::add_stopped_servers(const History& history) {
     for (const FaultRecord& fault : faults) {
       if (fault.what != note.detail || note.at < fault.from || note.at > fault.removal()) continue;
       if (fault.undo != nullptr) times_[workload].push_back({note.at, fault.undo->at, ""});
-      if (fault.end != nullptr && fault.end->detail.starts_with(kNotRecovered)) not_back.insert(workload);
+      if (NotRecoveredNote::read(fault.end)) not_back.insert(workload);
     }
   }
   for (const std::string& workload : not_back) {
@@ -114,9 +115,9 @@ void NoServer::add_missing_leaders(const History& history) {
 
 std::vector<Window> NoServer::blamable(std::vector<Window> windows, std::string_view check,
                                        const std::vector<Window>& stalls) const {
-  const std::string words = fmt::format("{} ", check);
+  const CheckName name(check);
   for (const auto& [subject, times] : times_) {
-    if (words.find(fmt::format(" {} ", subject)) == std::string::npos) continue;
+    if (subject != name.subject) continue;
     for (const Window& time : times)
       windows = cut_out(std::move(windows), time.to == kNever ? std::vector{time} : cut_out({time}, stalls));
   }

@@ -12,6 +12,7 @@
 
 #include "harness/check/windows.h"
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
@@ -20,8 +21,6 @@ namespace chamber {
 inline constexpr std::string_view kNoServerFor = "no server for ";
 // None of its servers ran at the end.
 inline constexpr std::string_view kNoServerLeftFor = "no server left for ";
-// The detail is a component that it needs, besides the one that its name begins with.
-inline constexpr std::string_view kComponentOfLoad = "component of ";
 
 // The parts of `windows` that lie in no hole.
 [[nodiscard]] std::vector<Window> cut_out(std::vector<Window> windows, const std::vector<Window>& holes);

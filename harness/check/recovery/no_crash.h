@@ -9,13 +9,12 @@
 
 #include "harness/check/run_checks.h"
 #include "harness/check/windows.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
 // Also the subject of a note that says what was watched. The check applies only to a history with that note.
-inline constexpr std::string_view kNoServerCrashed = "no server crashed";
-// The subject of each crash_note().
-inline constexpr std::string_view kCrashNote = "crash record";
+inline constexpr std::string_view kNoServerCrashed = kCrashWatchNote;
 
 struct ServerCrash {
   std::string node;

@@ -7,7 +7,6 @@
 #include <map>
 #include <sstream>
 
-#include "harness/check/run_facts.h"
 #include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
@@ -61,16 +60,16 @@ std::string first_node_of(const TextByNode& nodes) {
   return fmt::format("{}: {}", node, seen.substr(0, seen.find('\n')));
 }
 
-// Its end names the node, unless the fault has none: "not recovered: vault-0: it exited".
-void add_unrecovered(const History& history, const FaultRecord& fault, CheckResult& result) {
-  const std::string reason = fault.end->detail.substr(kNotRecovered.size());
+// The note names the node, unless the fault has none.
+void add_unrecovered(const History& history, const FaultRecord& fault, const NotRecoveredNote& note,
+                     CheckResult& result) {
   std::vector<std::string> named = fault.nodes;
-  std::erase_if(named, [&](const std::string& node) { return reason.find(node + ":") == std::string::npos; });
+  std::erase_if(named, [&](const std::string& node) { return !note.is_about(node); });
   Violation& violation = add_violation(result, ViolationClass::kUnhealthy, history, fault.removal(), fault.to);
   for (const std::string& node : named.empty() ? fault.nodes : named) {
     if (std::ranges::count(violation.nodes, node) == 0) violation.nodes.push_back(node);
   }
-  if (violation.detail.empty()) violation.detail = reason.substr(0, reason.find('\n'));
+  if (violation.detail.empty()) violation.detail = note.reason.substr(0, note.reason.find('\n'));
 }
 
 }  // namespace
@@ -87,9 +86,10 @@ CheckResult check_nodes_recovered(const History& history) {
   for (const FaultRecord& fault : fault_records(history)) {
     if (fault.end == nullptr) continue;
     ++ended;
-    if (!fault.end->detail.starts_with(kNotRecovered)) continue;
+    const std::optional<NotRecoveredNote> note = NotRecoveredNote::read(fault.end);
+    if (!note) continue;
     result.evidence.push_back(fmt::format("{} at {}: {}", fault.what, history.when(fault.to), fault.end->detail));
-    add_unrecovered(history, fault, result);
+    add_unrecovered(history, fault, *note, result);
   }
   const bool came_back = result.evidence.empty();
   result.judgement = came_back ? Judgement::kPass : Judgement::kFail;

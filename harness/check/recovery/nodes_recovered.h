@@ -5,11 +5,12 @@
 
 #include "harness/check/verdict.h"
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
-// The examination after the load leaves a note for each node. Its subject is one of these and the node's name.
-inline constexpr std::string_view kHealthyNode = "healthy node ";
+// The examination after the load leaves a note for each node. Its subject is kHealthyNode or one of these, and the
+// node's name.
 inline constexpr std::string_view kUnhealthyNode = "unhealthy node ";
 inline constexpr std::string_view kUnexaminedNode = "could not examine ";
 // The same for each time that a node's server exited by itself and was restarted.

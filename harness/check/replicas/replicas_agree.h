@@ -10,10 +10,11 @@
 #include <vector>
 
 #include "harness/check/run_checks.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
-inline constexpr std::string_view kReplicasAgree = "replicas agree";
+inline constexpr std::string_view kReplicasAgree = kReplicasNote;
 
 using ReplicaValue = std::optional<std::int64_t>;  // none: the key does not exist
 

@@ -10,12 +10,11 @@
 #include <vector>
 
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
-// The subject of a note is this, the component, a space and the node. Its detail is LogPosition::text(), or why the
-// node has stopped answering.
-inline constexpr std::string_view kLogPositionNote = "log position of ";
+// The subject of a note whose detail is LogPosition::text(), or why the node has stopped answering.
 [[nodiscard]] std::string log_position_subject(std::string_view component, std::string_view node);
 
 struct LogPosition {

@@ -54,8 +54,7 @@ bool find_lost_writes(const KeyRecord& record, const Window& fault, Operations& 
 CheckResult check_lost_since(const History& history, const LostSinceOptions& options) {
   CheckResult result;
   result.check = "lost_since " + options.workload;
-  std::vector<Window> faults = fault_windows(history);
-  std::erase_if(faults, [&](const Window& one) { return !is_of_kind(one, options.fault); });
+  const std::vector<Window> faults = fault_windows(history, options.fault);
   if (faults.size() != 1) {
     result.summary = fmt::format("the check needs exactly one {}, but there were {}", options.fault, faults.size());
     return result;

@@ -61,8 +61,7 @@ CheckResult check_outside(const History& history, const std::vector<Window>& per
 
 CheckResult check_around_rollback(const History& history, const std::string& fault_kind,
                                   const std::function<CheckResult(const History&)>& check) {
-  std::vector<Window> rollbacks = fault_windows(history);
-  std::erase_if(rollbacks, [&](const Window& fault) { return !is_of_kind(fault, fault_kind); });
+  const std::vector<Window> rollbacks = fault_windows(history, fault_kind);
   CheckResult result = check_outside(history, rollbacks, check);
   if (!rollbacks.empty()) result.rolled_back_by = fault_kind;
   return result;

@@ -70,10 +70,12 @@ std::optional<Window> unwatched_period(const History& history) {
 }
 
 // What a fault is called ends with the nodes that it hurts, if it hurts some.
-bool can_be_for(const Alert& alert, const Window& fault, const AlertedOptions& options) {
+bool can_be_for(const Alert& alert, const FaultRecord& fault, const AlertedOptions& options) {
   if (std::ranges::find(options.by, alert.name) == options.by.end()) return false;
   const bool names_nodes = fault.what.size() > options.fault.size();
-  return !names_nodes || alert.about == kAboutNoNode || fault.what.find(alert.about) != std::string::npos;
+  if (!names_nodes || alert.about == kAboutNoNode) return true;
+  return std::ranges::any_of(fault.nodes,
+                             [&](const std::string& node) { return node.find(alert.about) != std::string::npos; });
 }
 
 std::string text_of(const Alert& alert, const History& history) {
@@ -87,7 +89,7 @@ struct Told {
   bool stayed = false;              // one was there at the last look
 };
 
-Told told_of(const Window& fault, const std::vector<Alert>& alerts, const AlertedOptions& options) {
+Told told_of(const FaultRecord& fault, const std::vector<Alert>& alerts, const AlertedOptions& options) {
   Told told;
   for (const Alert& alert : alerts) {
     const bool in_time = alert.from >= fault.from && alert.from <= fault.to + options.clears_within;
@@ -162,12 +164,12 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
     result.summary = "the alerts were not watched";
     return result;
   }
-  const std::vector<Window> faults = fault_windows(history);
+  const std::vector<FaultRecord> faults = fault_records(history);
   for (const Alert& alert : alerts_of(history)) {
     ++result.operations;
     const bool explained = std::ranges::any_of(expected, [&](const AlertedOptions& options) {
-      return std::ranges::any_of(faults, [&](const Window& fault) {
-        return is_of_kind(fault, options.fault) && alert.from >= fault.from &&
+      return std::ranges::any_of(faults, [&](const FaultRecord& fault) {
+        return fault.kind == options.fault && alert.from >= fault.from &&
                alert.from <= fault.to + options.clears_within && can_be_for(alert, fault, options);
       });
     });

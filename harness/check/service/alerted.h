@@ -7,6 +7,7 @@
 
 #include "harness/check/verdict.h"
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
@@ -14,8 +15,6 @@ namespace chamber {
 // is about the detail, or kAboutNoNode.
 inline constexpr std::string_view kAlertRole = "alert ";
 inline constexpr std::string_view kAboutNoNode = "the platform";
-// What a run notes (EventKind::kNote) after its last look.
-inline constexpr std::string_view kAlertsSeen = "alerts were looked at until here";
 
 // The subjects of the notes at the first poll that failed, and at the next one that succeeded.
 inline constexpr std::string_view kAlertsUnreadable = "alerts unreadable";

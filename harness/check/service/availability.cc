@@ -16,10 +16,8 @@ namespace {
 // Shortly before it, because a fault also hits the operations that are under way. kNever without such a fault.
 Instant first_fault_of_kind(const History& history, const std::string& kind) {
   constexpr Duration kUnderWay = std::chrono::milliseconds(500);
-  for (const Window& fault : fault_windows(history)) {
-    if (!kind.empty() && is_of_kind(fault, kind)) return fault.from - kUnderWay;
-  }
-  return kNever;
+  const std::vector<Window> faults = fault_windows(history, kind);
+  return kind.empty() || faults.empty() ? kNever : faults.front().from - kUnderWay;
 }
 
 Instant last_final_answer(const History& history, std::string_view workload) {

@@ -9,12 +9,9 @@
 
 #include "harness/check/verdict.h"
 #include "harness/history/history.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
-
-// What a run notes (EventKind::kNote) of a node's disk: this and the node is the subject, DiskReading::text() the
-// detail.
-inline constexpr std::string_view kDiskUseNote = "disk use of ";
 
 struct DiskReading {
   std::uint64_t bytes = 0;

@@ -41,7 +41,7 @@ class RequestTimer {
     fastest_ = fastest_between(all, Instant::min(), kNever);
     for (const FaultRecord& fault : fault_records(history)) {
       const Event* const proof = fault.proof;
-      if (proof == nullptr || !is_of_kind(fault, "delay")) continue;
+      if (proof == nullptr || fault.kind != "delay") continue;
       delays_.add(fault);
       fastest_in_delay_.push_back(fastest_between(all, proof->at, fault.removal()));
     }

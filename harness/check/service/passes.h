@@ -9,12 +9,11 @@
 
 #include "harness/check/verdict.h"
 #include "harness/check/windows.h"
+#include "harness/history/notes.h"
 
 namespace chamber {
 
-// A round's note has this and the test's name as its subject, and the round's start as its time.
-inline constexpr std::string_view kTestRoundNote = "test round ";
-
+// The detail of kTestRoundNote, which has the round's start as its time.
 struct TestRound {
   enum class Stage : std::uint8_t { kFirst, kRepeated, kLast };  // before the load, during it, after the final reads
 

@@ -23,8 +23,6 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-constexpr const char* kRunFormat = "chamber-result/1";
-
 Result<json> read_json(const fs::path& path) {
   CHAMBER_CHECK(document::refuse_special_file(path));
   std::ifstream file(path);
@@ -36,11 +34,11 @@ Result<json> read_json(const fs::path& path) {
 
 // A run counts as a case that is not required.
 Result<GivenResult> single_run(const json& value, const std::string& name) {
-  matrix::Attempt attempt = CHAMBER_TRY(matrix::attempt_from_result(value, name));
-  const json& scenario = value.at("run").at("scenario");
-  matrix::CaseResult test{.id = value.at("run").value("run", "run"),
-                          .values = {"", "", value.at("run").value("substrate", ""), "complete",
-                                     scenario.value("family", "") + "/" + scenario.value("name", "")}};
+  const RunResult given = CHAMBER_TRY(run_result_from_json(value, name));
+  const RunRecord& run = given.run;
+  matrix::Attempt attempt = matrix::attempt_of(given);
+  matrix::CaseResult test{.id = run.run,
+                          .values = {"", "", run.substrate, "complete", run.scenario.family + "/" + run.scenario.name}};
   test.variant = matrix::variant_of_command(attempt.facts.command);
   test.attempts.push_back(std::move(attempt));
   test.status = matrix::status_of(test.attempts);
@@ -52,7 +50,7 @@ Result<GivenResult> single_run(const json& value, const std::string& name) {
 Result<GivenResult> given_at(const fs::path& path) {
   const fs::path file = fs::is_directory(path) ? path / kMatrixResultFile : path;
   const json value = CHAMBER_TRY(read_json(file));
-  if (value.is_object() && value.value("format", json()) == kRunFormat) return single_run(value, file.string());
+  if (is_run_result(value)) return single_run(value, file.string());
   return GivenResult{file.string(), CHAMBER_TRY(matrix::matrix_result_from_json(value, file.string()))};
 }
 

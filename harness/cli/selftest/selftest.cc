@@ -133,7 +133,7 @@ Seen judge_broken(const BrokenSystem& system, const fs::path& run_folder) {
             seen && !cleanup->left.empty() ? cleanup->left.front() : "the clean-up"};
   }
   for (const CheckResult& result : report->verdict.results) {
-    if (!result.check.starts_with(system.caught_by)) continue;
+    if (!language::names_check(system.caught_by, result.check)) continue;
     const bool seen = to_string(result.judgement) == system.as && right_overall;
     return {seen ? SelftestOutcome::kCaught : SelftestOutcome::kMissed, said_by(result)};
   }

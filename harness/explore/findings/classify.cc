@@ -6,7 +6,7 @@
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/replicas/replicas_agree.h"
 #include "harness/explore/findings/known.h"
-#include "harness/session/run_artifacts.h"
+#include "harness/result/failures.h"
 #include "reports/evidence/run_events.h"
 #include "reports/run/known_defects.h"
 
@@ -37,11 +37,16 @@ class Classifier {
         result_.versions.push_back(engine.engine + " " + engine.version);
     }
     for (const CheckResult& check : report_.verdict.results) {
-      if (check.judgement == Judgement::kFail) add_failure(check);
+      if (check.judgement == Judgement::kFail) {
+        for (const CheckFailure& failure : failures(check)) add_failure(failure);
+      }
       // A long fault may rightly take most of a short trial. The safety checks say if they saw too little.
-      const bool counts = check.kind() != "enough operations" || trial_.faults.empty();
+      const bool counts = !check.is("enough operations") || trial_.faults.empty();
       if (check.judgement == Judgement::kInconclusive && counts && !blames_machine(check)) add_doubt(check);
     }
+    result_.data_loss = LossState::kNotChecked;
+    for (const DataLoss& loss : data_loss(report_.verdict))
+      result_.data_loss = std::max(*result_.data_loss, loss.state);
     // Such a node explains the downtime too.
     if (has_known_dead_node_)
       std::erase_if(result_.symptoms, [](const TrialSymptom& one) { return one.kind == SymptomKind::kDowntime; });
@@ -86,14 +91,14 @@ class Classifier {
 
   [[nodiscard]] std::optional<SymptomKind> kind_of(const CheckResult& check, const Violation& violation) const {
     const bool is_busy = std::ranges::any_of(report_.verdict.results, blames_machine);
-    if (check.kind() == kReplicasAgree) return SymptomKind::kReplicas;
-    if (check.kind() == kNoServerCrashed) return SymptomKind::kCrash;
-    if (check.kind() == kNoSecretLeaked) return SymptomKind::kGuarantee;
+    if (check.is(kReplicasAgree)) return SymptomKind::kReplicas;
+    if (check.is(kNoServerCrashed)) return SymptomKind::kCrash;
     // An action's own verification expects a healthy system.
-    if (check.kind() == "upheld")
+    if (check.is("upheld"))
       return trial_.faults.size() == 1 && !is_busy ? std::optional(SymptomKind::kGuarantee) : std::nullopt;
     if (violation.type <= ViolationClass::kWrongData) return SymptomKind::kData;
-    if (violation.type == ViolationClass::kUnsafe) return SymptomKind::kGuarantee;
+    if (violation.type == ViolationClass::kUnsafe || check.kind().default_class == ViolationClass::kUnsafe)
+      return SymptomKind::kGuarantee;
     if (is_busy) return std::nullopt;
     // An outage that ended did not need what chamber may have lost.
     if (violation.ongoing && has_uncertain_action()) return std::nullopt;
@@ -103,23 +108,20 @@ class Classifier {
     return std::nullopt;
   }
 
-  void add_failure(const CheckResult& check) {
-    std::vector<Violation> violations = check.violations;
-    if (violations.empty()) violations.push_back({.count = 1});
-    for (const Violation& violation : violations) {
-      if (violation.count <= violation.excused) continue;
-      const std::optional<SymptomKind> kind = kind_of(check, violation);
-      const auto known = std::ranges::find_if(
-          space_.known, [&](const Explanation& one) { return explains(one, trial_, report_, check, violation); });
-      if (known != space_.known.end()) {
-        const std::string text = fmt::format("{} ({})", known->about, known->source);
-        if (std::ranges::count(result_.explained, text) == 0) result_.explained.push_back(text);
-        has_known_dead_node_ = has_known_dead_node_ || kind == SymptomKind::kUnhealthy;
-      } else if (kind) {
-        result_.symptoms.push_back(symptom_of(*kind, check, violation));
-      } else {
-        add_doubt(check);
-      }
+  void add_failure(const CheckFailure& failure) {
+    const CheckResult& check = *failure.check;
+    const Violation violation = failure.violation == nullptr ? Violation{failure.type, 1} : *failure.violation;
+    const std::optional<SymptomKind> kind = kind_of(check, violation);
+    const auto known = std::ranges::find_if(
+        space_.known, [&](const Explanation& one) { return explains(one, trial_, report_, check, violation); });
+    if (known != space_.known.end()) {
+      const std::string text = fmt::format("{} ({})", known->about, known->source);
+      if (std::ranges::count(result_.explained, text) == 0) result_.explained.push_back(text);
+      has_known_dead_node_ = has_known_dead_node_ || kind == SymptomKind::kUnhealthy;
+    } else if (kind) {
+      result_.symptoms.push_back(symptom_of(*kind, check, violation));
+    } else {
+      add_doubt(check);
     }
   }
 
@@ -129,7 +131,7 @@ class Classifier {
                          .subject = check.subject(),
                          .type = std::string(to_string(violation.type)),
                          .summary = quoted_line(check.summary),
-                         .within_limit = check.kind() == kServiceRestored};
+                         .within_limit = check.is(kServiceRestored)};
     // The nodes of other violations are only those that happened to answer.
     if (violation.nodes.empty() || (kind != SymptomKind::kCrash && kind != SymptomKind::kUnhealthy)) return symptom;
     const std::string& node = violation.nodes.front();

@@ -78,11 +78,7 @@ Explanation explanation_of(const language::KnownDefect& defect, const document::
   if (defect.log) known.log = **defect.log;
   // Wrong data reaches every load on that server. Downtime may be the load's own.
   const bool is_of_data = std::ranges::count(known.classes, "lost") > 0 && !known.faults.empty();
-  for (const std::string& check : *defect.checks) {
-    CheckResult named;
-    named.check = check;
-    known.checks.push_back(is_of_data ? named.kind() : check);
-  }
+  for (const std::string& check : *defect.checks) known.checks.push_back(is_of_data ? CheckName(check).word : check);
   return known;
 }
 

@@ -2,8 +2,7 @@
 
 #include <fmt/ranges.h>
 
-#include "harness/check/recovery/no_crash.h"
-#include "harness/check/replicas/replicas_agree.h"
+#include "harness/check/kinds.h"
 #include "harness/document/parse.h"
 #include "harness/explore/plan/scenario_text.h"
 #include "scenarios/language/catalogue.h"
@@ -135,7 +134,7 @@ void keep_invariants(const language::Scenario& scenario, const std::vector<std::
   if (Node* const skipped = keys.find("skip_invariants")) {
     std::erase_if(skipped->items, [&](const Node& one) {
       const std::string& name = one.find("check")->text;
-      return !is_invariant(name) && !name.starts_with(kReplicasAgree) && name != kNoServerCrashed;
+      return !is_invariant(name) && !CheckName(name).kind->has(CheckKind::kSkippable);
     });
   }
 }

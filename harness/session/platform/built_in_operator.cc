@@ -8,7 +8,7 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/locate.h"
 #include "harness/document/mistakes.h"
-#include "reports/run/run_record.h"
+#include "harness/result/run_record.h"
 
 namespace chamber {
 namespace {

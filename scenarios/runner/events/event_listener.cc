@@ -5,6 +5,7 @@
 
 #include "harness/base/eventually.h"
 #include "harness/cell/target_list.h"
+#include "harness/history/notes.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/words/words.h"
 
@@ -68,8 +69,9 @@ std::string EventListener::missed_text(Duration waited) const {
   if (const auto earlier = board_.first_since(Instant::min(), trigger_.kind, trigger_.subject);
       earlier && earlier->seen < since_)
     why = fmt::format("it came {} before the wait", human(since_ - earlier->seen));
-  return fmt::format("{} did not come within {}{}", language::to_text(trigger_), document::to_text(waited),
-                     why.empty() ? "" : " (" + why + ")");
+  return EventMissedNote{language::to_text(trigger_),
+                         fmt::format("within {}{}", document::to_text(waited), why.empty() ? "" : " (" + why + ")")}
+      .text();
 }
 
 }  // namespace chamber

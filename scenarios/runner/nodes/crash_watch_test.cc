@@ -57,7 +57,7 @@ TEST(NoServerCrashed, OnlyAFaultOfItsOwnDiskOrMemoryExplainsAPanic) {
 TEST(NoServerCrashed, CanBeSkippedWithAReason) {
   EXPECT_TRUE(
       crash_result("pause", 9, {"vault-0", "it panicked"}, "[{check: no server crashed, because: It is known.}]")
-          .would_fail);
+          .would_fail());
 }
 
 }  // namespace

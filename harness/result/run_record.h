@@ -41,6 +41,9 @@ struct RunRecord {
     std::string version;             //
     std::string source;              // "go module", "debian package", "path", …
     std::vector<std::string> nodes;  // "identity-0", …
+
+    // "vault (broken: drops_acknowledged_writes)"
+    [[nodiscard]] bool is_broken_on_purpose() const { return engine.find("(broken: ") != std::string::npos; }
   };
   struct BringUpTask {
     std::string name;                // "vault-0 init", unique in the run

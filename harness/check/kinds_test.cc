@@ -1,0 +1,36 @@
+#include "harness/check/kinds.h"
+
+#include <gtest/gtest.h>
+
+#include <tuple>
+
+#include "harness/check/judge.h"
+
+namespace chamber {
+namespace {
+
+TEST(CheckKinds, ANameHasAKindASubjectAndAScope) {
+  using Parts = std::tuple<std::string_view, std::string, std::string, std::string>;
+  const auto parts = [](std::string_view text) {
+    const CheckName name(text);
+    return Parts(name.kind->name, name.word, name.subject, name.scope);
+  };
+  EXPECT_EQ(parts("outage vault.register writes"), Parts("outage", "outage", "vault.register", "writes"));
+  EXPECT_EQ(parts("service restored w"), Parts("service restored", "service restored", "w", ""));
+  EXPECT_EQ(parts("no split brain"), Parts("no split brain", "no split brain", "", ""));
+  EXPECT_EQ(parts("list-append at serializable"), Parts("isolation", "list-append", "", "at serializable"));
+  EXPECT_EQ(parts("set w"), Parts("linearizable", "set", "w", ""));
+  EXPECT_EQ(parts("outages w"), Parts("", "outages", "w", ""));
+  EXPECT_EQ(parts(""), Parts());
+}
+
+TEST(CheckKinds, NoRowHidesAnother) {
+  for (const CheckKind& kind : check_kinds()) EXPECT_EQ(CheckName(kind.name).kind, &kind) << kind.name;
+}
+
+TEST(CheckKinds, EveryModelIsACheckOfData) {
+  for (const JudgeModel& model : judge_models()) EXPECT_TRUE(CheckName(model.name).kind->is_of_data()) << model.name;
+}
+
+}  // namespace
+}  // namespace chamber

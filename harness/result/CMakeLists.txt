@@ -1,0 +1,1 @@
+chamber_folder(chamber_run_result LINKS chamber_check chamber_document)

@@ -1,0 +1,54 @@
+#include "harness/result/downtime.h"
+
+#include <algorithm>
+
+#include "harness/document/json_value.h"
+
+namespace chamber {
+
+Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload) {
+  const DataLoss loss = data_loss(verdict, workload.name);
+  Downtime down{.workload = workload.name,
+                .ended = std::ranges::all_of(workload.outages, &OutageSpan::recovered),
+                .lost_writes = loss.writes,
+                .data_loss = loss.state};
+  if (const OutageSpan* const longest = longest_outage(workload); longest != nullptr && longest->length_s() > 0) {
+    down.seconds = longest->length_s();
+    for (const OutagePart& part : longest->parts)
+      down.parts.push_back({std::string(to_string(part.phase)), std::max(0.0, part.length_s())});
+  }
+  for (const CheckResult& check : verdict.results) {
+    if (!check.is("outage") || check.subject() != workload.name || !check.budget || !check.not_enforced.empty())
+      continue;
+    const Budget& budget = *check.budget;
+    if (budget.name == "outage " + workload.name) down.seconds = std::max(down.seconds, budget.observed);
+    down.met_limit = (!down.limit_s || down.met_limit) && check.judgement == Judgement::kPass;
+    down.limit_s = std::min(down.limit_s.value_or(budget.limit), budget.limit);
+  }
+  return down;
+}
+
+const OutageSpan* longest_outage(const WorkloadTimeline& workload) {
+  return workload.outages.empty() ? nullptr : &*std::ranges::max_element(workload.outages, {}, &OutageSpan::length_s);
+}
+
+document::Shape<DowntimePart> downtime_part_shape() {
+  return document::Object<DowntimePart>("a part of an outage")
+      .required("part", &DowntimePart::phase, document::any_text(), "")
+      .required("seconds", &DowntimePart::seconds, document::amount(), "");
+}
+
+document::Shape<Downtime> downtime_shape() {
+  using D = Downtime;
+  return document::Object<D>("a downtime")
+      .required("workload", &D::workload, document::any_text(), "")
+      .required("seconds", &D::seconds, document::amount(), "The longest outage.")
+      .required("ended", &D::ended, document::flag(), "false: the load ended first, so seconds is a lower bound.")
+      .optional("limit_s", &D::limit_s, document::amount(), "")
+      .required("met_limit", &D::met_limit, document::flag(), "")
+      .required("parts", &D::parts, document::many(downtime_part_shape()), "")
+      .optional("lost_writes", &D::lost_writes, document::count<std::uint64_t>(), "Absent: no check could tell.")
+      .optional("data_loss", &D::data_loss, loss_state_shape(), "");
+}
+
+}  // namespace chamber

@@ -1,0 +1,39 @@
+// The one answer to "how long was it down?".
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/result/data_loss.h"
+#include "harness/result/timeline.h"
+
+namespace chamber {
+
+struct DowntimePart {
+  std::string phase;  // "detection"
+  double seconds = 0;
+};
+
+// The longest outage of one workload in one run, and the writes that it lost.
+struct Downtime {
+  std::string workload;
+  double seconds = 0;
+  bool ended = true;  // false: the load ended first, so it lasted at least that long
+  std::optional<double> limit_s = {};
+  bool met_limit = false;
+  std::vector<DowntimePart> parts = {};
+  std::optional<std::uint64_t> lost_writes = {};  // none: no check could tell
+  std::optional<LossState> data_loss = {};        // none: the result is from before 0.8.0
+};
+
+[[nodiscard]] Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload);
+
+// Null when the workload had no outage.
+[[nodiscard]] const OutageSpan* longest_outage(const WorkloadTimeline& workload);
+
+[[nodiscard]] document::Shape<DowntimePart> downtime_part_shape();
+[[nodiscard]] document::Shape<Downtime> downtime_shape();
+
+}  // namespace chamber

@@ -1,0 +1,83 @@
+#include "harness/result/run_result.h"
+
+#include <gmock/gmock.h>
+
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "harness/result/data_loss.h"
+
+namespace chamber {
+namespace {
+
+TEST(RunResult, EveryReleasedResultIsRead) {
+  int faults = 0;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator("ci/released")) {
+    if (entry.path().filename() != kResultFile) continue;
+    const nlohmann::json stored = nlohmann::json::parse(std::ifstream(entry.path()));
+    if (!is_run_result(stored)) continue;
+    const Result<RunResult> result = run_result_from_json(stored, entry.path().string());
+    ASSERT_TRUE(result) << result.error().message();
+    for (const CheckResult& check : result->verdict.results) EXPECT_NE(check.kind().name, "") << check.check;
+    for (const FaultSpan& fault : result->observed.faults) {
+      ++faults;
+      EXPECT_EQ(fault.kind, fault.name.substr(0, fault.name.find(' ')));
+      EXPECT_EQ(fault.proved, true);
+    }
+  }
+  EXPECT_GT(faults, 0);
+}
+
+class DataLossOfVerdict : public testing::Test {
+ protected:
+  CheckResult& add(const char* name, Judgement judgement, std::vector<Violation> violations = {}) {
+    CheckResult& check = verdict_.results.emplace_back();
+    check.check = name;
+    check.judgement = judgement;
+    check.operations = 100;
+    check.violations = std::move(violations);
+    return check;
+  }
+  [[nodiscard]] LossState state() const { return data_loss(verdict_, "w").state; }
+
+  Verdict verdict_;
+};
+
+TEST_F(DataLossOfVerdict, StaleReadsNeedAnotherCheckToRuleOutALoss) {
+  add("linearizable w", Judgement::kFail, {{ViolationClass::kStale, 3}});
+  EXPECT_EQ(state(), LossState::kUnknown);
+  add("no_lost_acks w2", Judgement::kPass);
+  EXPECT_EQ(state(), LossState::kUnknown);
+  add("no_lost_acks w", Judgement::kPass);
+  EXPECT_EQ(state(), LossState::kNone);
+  verdict_.results.front().violations = {{ViolationClass::kWrongData, 1}};
+  EXPECT_EQ(state(), LossState::kUnknown);
+}
+
+TEST_F(DataLossOfVerdict, ARollbackIsCountedOnlyByLostSince) {
+  add("no_lost_acks w", Judgement::kPass).rolled_back_by = "platform.rebuild";
+  EXPECT_EQ(state(), LossState::kRolledBack);
+  CheckResult& counted = add("lost_since w", Judgement::kPass);
+  EXPECT_EQ(data_loss(verdict_, "w").writes, 0U);
+  counted.violations = {{ViolationClass::kLost, 4}};
+  EXPECT_EQ(data_loss(verdict_, "w").writes, 4U);
+}
+
+TEST_F(DataLossOfVerdict, ALossByAClockThatJumpedIsUnknown) {
+  add("no_lost_acks w", Judgement::kInconclusive, {{ViolationClass::kLost, 1}}).undecided = Undecided::kClockJumped;
+  EXPECT_EQ(state(), LossState::kUnknown);
+}
+
+TEST_F(DataLossOfVerdict, AnOlderVerdictRecordedOnlyTheFailureOfACheckThatIsNotEnforced) {
+  add("no_lost_acks w", Judgement::kPass).not_enforced = "replication is asynchronous";
+  nlohmann::json stored = to_json(Verdict::of(verdict_.results));
+  verdict_ = verdict_from_json(stored).value();
+  EXPECT_EQ(state(), LossState::kUnknown);
+  stored["results"][0]["would_fail"] = true;
+  verdict_ = verdict_from_json(stored).value();
+  EXPECT_EQ(state(), LossState::kLost);
+}
+
+}  // namespace
+}  // namespace chamber
