@@ -204,20 +204,6 @@ void add_violations(Attempt& read) {
   read.facts.violations = violations_in(read.why, read.evidence);
 }
 
-// A missed limit is a valid figure. An outage that never ended is not.
-Status status_in_measurement(const CaseResult& test) {
-  const Attempt* const attempt = test.telling();
-  if (attempt == nullptr) return test.status;
-  const Facts& facts = attempt->facts;
-  if (std::ranges::any_of(facts.downtimes, [](const Downtime& one) { return one.lost_writes.value_or(0) > 0; }))
-    return Status::kFailed;
-  const bool missed_limit = test.status == Status::kFailed && facts.missed_only_limits && facts.violations.empty();
-  if (!missed_limit && !is_expected(test.status)) return test.status;
-  const bool is_whole =
-      (!missed_limit || facts.faults_proved == facts.faults) && std::ranges::all_of(facts.downtimes, &Downtime::ended);
-  return is_whole ? Status::kPassed : Status::kInconclusive;
-}
-
 }  // namespace
 
 std::string_view to_string(Status status) {
@@ -290,6 +276,19 @@ Status status_of(const std::vector<Attempt>& attempts) {
                                   [](const Attempt& attempt) { return !attempt.facts.violations.empty(); });
   if (broken) return Status::kFailed;
   return attempts.empty() ? Status::kNotRun : attempts.back().status;
+}
+
+Status status_in_measurement(const CaseResult& test) {
+  const Attempt* const attempt = test.telling();
+  if (attempt == nullptr) return test.status;
+  const Facts& facts = attempt->facts;
+  if (std::ranges::any_of(facts.downtimes, [](const Downtime& one) { return one.lost_writes.value_or(0) > 0; }))
+    return Status::kFailed;
+  const bool missed_limit = test.status == Status::kFailed && facts.missed_only_limits && facts.violations.empty();
+  if (!missed_limit && !is_expected(test.status)) return test.status;
+  const bool is_whole =
+      (!missed_limit || facts.faults_proved == facts.faults) && std::ranges::all_of(facts.downtimes, &Downtime::ended);
+  return is_whole ? Status::kPassed : Status::kInconclusive;
 }
 
 CaseResult result_of(const Case& test, std::vector<Attempt> attempts) {

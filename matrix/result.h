@@ -107,7 +107,7 @@ struct CaseResult {
   std::vector<std::string> values = {};
   bool required = false;
   Status status = Status::kNotRun;
-  std::string why = {};                      // of a case that was not run; otherwise the last attempt has it
+  std::string why = {};                      // of a status that no attempt explains, such as not run
   std::vector<Attempt> attempts = {};        // in order; what was interrupted is not among them
   int interrupted = 0;                       // attempts that the end of the runner cut short; they count for nothing
   std::string says = {};                     // digest of its scenario, as in the plan; empty: not told
@@ -155,6 +155,9 @@ struct MatrixResult {
 
 // After these attempts: kNotRun when there are none.
 [[nodiscard]] Status status_of(const std::vector<Attempt>& attempts);
+// In a measurement a missed limit is a valid figure. Any lost write fails it, and an outage that never ended is
+// inconclusive.
+[[nodiscard]] Status status_in_measurement(const CaseResult& test);
 // The result of a case after these attempts.
 [[nodiscard]] CaseResult result_of(const Case& test, std::vector<Attempt> attempts);
 

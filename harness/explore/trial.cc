@@ -112,6 +112,10 @@ bool is_part_of(std::vector<std::string> part, std::vector<std::string> whole) {
   return std::ranges::includes(whole, part);
 }
 
+bool TrialSymptom::is_proof() const {
+  return kind == SymptomKind::kData && !CheckName(check).kind->has(CheckKind::kRetryable);
+}
+
 std::string TrialSymptom::group() const {
   std::string key = fmt::format("{} {} {} {}", static_cast<int>(kind), subject, type, role);
   // Nodes, times and positions differ from run to run.

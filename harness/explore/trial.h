@@ -62,6 +62,8 @@ struct TrialSymptom {
 
   // One defect shows in different checks and classes from run to run.
   [[nodiscard]] bool is_like(const TrialSymptom& other) const { return kind == other.kind && subject == other.subject; }
+  // Wrong data needs no second history, unless a slow machine can cause it.
+  [[nodiscard]] bool is_proof() const;
   // The same for symptoms that are one finding.
   [[nodiscard]] std::string group() const;
 };

@@ -31,6 +31,20 @@ nlohmann::json what_it_says(Attempt attempt) {
   return to_json(attempt);
 }
 
+// The gate accepts no case that its own measurement rejected. A missed limit stays a failure.
+void apply_measurement(CaseResult& test) {
+  const matrix::Status measured = matrix::status_in_measurement(test);
+  if (!matrix::is_expected(test.status) || matrix::is_expected(measured)) return;
+  test.status = measured;
+  for (const Downtime& one : test.telling()->facts.downtimes) {
+    if (const std::uint64_t lost = one.lost_writes.value_or(0); lost > 0) {
+      test.why = fmt::format("{} had {}, which fails a measurement", one.workload, plural(lost, "lost write"));
+      return;
+    }
+    if (!one.ended) test.why = fmt::format("the outage of {} never ended, so it was not measured", one.workload);
+  }
+}
+
 class Collector {
  public:
   Result<Evidence> collect(const std::vector<GivenResult>& given) {
@@ -43,7 +57,10 @@ class Collector {
     }
     for (const GivenResult& one : given) add_skipped(one, given);
     for (const GivenResult& one : given) tell(one);
-    for (Entry& entry : entries_) evidence_.cases.push_back(std::move(entry.test));
+    for (Entry& entry : entries_) {
+      if (entry.is_measured) apply_measurement(entry.test);
+      evidence_.cases.push_back(std::move(entry.test));
+    }
     return std::move(evidence_);
   }
 
@@ -51,6 +68,7 @@ class Collector {
   struct Entry {
     CaseResult test;
     std::string from;  // the result that brought it
+    bool is_measured = false;
   };
 
   Result<void> add_matrix(const GivenResult& given) {
@@ -61,7 +79,7 @@ class Collector {
                                       [&](std::size_t index) { return overlap(entries_[index].test, test); });
       if (known == same_case.end()) {
         same_case.push_back(entries_.size());
-        entries_.push_back({test, given.name});
+        entries_.push_back({test, given.name, given.result.is_measurement});
       } else {
         CHAMBER_CHECK(join(entries_[*known], test, given.name));
       }

@@ -74,7 +74,8 @@ std::string component_of(const std::string& engine) {
 
 Offender offender(const CaseResult& test) {
   const Attempt* const telling = test.telling();
-  return {test.id, fmt::format("{}: {}", to_string(test.status), telling == nullptr ? test.why : telling->why)};
+  const bool has_own_reason = telling == nullptr || (telling->status != test.status && !test.why.empty());
+  return {test.id, fmt::format("{}: {}", to_string(test.status), has_own_reason ? test.why : telling->why)};
 }
 
 bool was_retried(const CaseResult& test) {

@@ -38,6 +38,7 @@ class Investigation {
  public:
   Investigation(const Space& space, const Records& records, const Record& candidate)
       : space_(space),
+        has_upstream_timeouts_(candidate.stage == Stage::kUpstream),
         finding_{.name = finding_name(space, candidate),
                  .candidate = candidate.number,
                  .symptom = candidate.result.symptoms.front(),
@@ -64,7 +65,8 @@ class Investigation {
   Result<void> investigate() {
     const bool is_downtime = finding_.symptom.kind == SymptomKind::kDowntime;
     if (!CHAMBER_TRY(confirm(finding_))) {
-      finding_.standing = finding_.symptom.type == "lost" ? Standing::kSeenOnce : Standing::kNotRepeated;
+      const bool was_seen_again = finding_.hits > 0 && finding_.symptom.kind <= SymptomKind::kCrash;
+      finding_.standing = finding_.symptom.is_proof() || was_seen_again ? Standing::kSeenOnce : Standing::kNotRepeated;
       return {};
     }
     // Short timeouts can cause downtime. They are no excuse for anything else.
@@ -118,7 +120,8 @@ class Investigation {
       const Record* const record = CHAMBER_TRY(outcome(Stage::kConfirm, finding.trial));
       // Such a run could not have shown the symptom. After too many, the candidate stays open.
       const Ending ending = record->result.ending;
-      if (ending == Ending::kError || (ending == Ending::kBusy && finding.symptom.kind >= SymptomKind::kUnhealthy)) {
+      const bool hides_time = ending == Ending::kBusy && finding.symptom.kind >= SymptomKind::kUnhealthy;
+      if (ending == Ending::kError || ending == Ending::kInconclusive || hides_time) {
         if (++blind == kMostConfirmations) return fail(ErrorKind::kUnavailable, "too many runs had no verdict");
         continue;
       }
@@ -202,6 +205,7 @@ class Investigation {
   [[nodiscard]] std::optional<Trial> with_upstream_timeouts() const {
     if (space_.members.at(space_.focus).is_own && component_named_by(finding_.symptom.subject) == space_.focus)
       return std::nullopt;
+    if (has_upstream_timeouts_) return std::nullopt;
     Trial trial = finding_.trial;
     for (const auto& named : space_.members) {
       const Member& member = named.second;
@@ -228,13 +232,14 @@ class Investigation {
   }
 
   const Space& space_;
+  const bool has_upstream_timeouts_;
   Finding finding_;
   std::vector<const Record*> unread_;
 };
 
 // A run that investigates a candidate can show another failure. That one is a candidate too, but its own runs add none.
 bool is_candidate_among(const Records& records, const Record& record) {
-  if (record.trial.faults.empty() || record.result.symptoms.empty() || record.stage > Stage::kShrink) return false;
+  if (record.trial.faults.empty() || record.result.symptoms.empty()) return false;
   if (record.stage < Stage::kConfirm) return true;
   const auto first = std::ranges::find(records, record.candidate, &Record::number);
   if (first == records.end() || first->stage >= Stage::kConfirm || first->result.symptoms.empty()) return false;

@@ -53,7 +53,7 @@ TEST_F(ExploreFinding, IsConfirmedShrunkAndNamesItsSettings) {
 }
 
 TEST_F(ExploreFinding, RunsWithoutAVerdictDismissNothing) {
-  for (const Ending ending : {Ending::kBusy, Ending::kError}) {
+  for (const Ending ending : {Ending::kBusy, Ending::kError, Ending::kInconclusive}) {
     const auto until = [&](int last) {
       return investigated(failure_if(true, SymptomKind::kUnhealthy), [&](const Record& one) {
         return one.number <= last ? TrialResult{ending} : failure_if(true, SymptomKind::kUnhealthy);
@@ -71,11 +71,49 @@ TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
   };
   const Finding rare = fails_in({3, 6});
   EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kConfirmed, 2, 5));
-  EXPECT_EQ(fails_in({3, 7}).standing, Standing::kNotRepeated);
+  EXPECT_EQ(fails_in({3, 7}).standing, Standing::kSeenOnce);
+}
+
+TEST_F(ExploreFinding, WrongDataThatDoesNotRepeatIsNoPass) {
+  for (const int repeats_in : {0, 3}) {
+    investigated(failure_if(true, SymptomKind::kData, "duplicated"),
+                 [&](const Record& one) { return failure_if(one.number == repeats_in); });
+    EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+    EXPECT_THAT(summary().headline, HasSubstr("wrong data"));
+  }
+}
+
+TEST_F(ExploreFinding, ACrashIsDismissedOnlyIfItNeverRepeats) {
+  investigated(failure_if(true, SymptomKind::kCrash),
+               [](const Record& one) { return failure_if(one.number == 3, SymptomKind::kCrash); });
+  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+  investigated(failure_if(true, SymptomKind::kCrash), always_passes);
   EXPECT_EQ(summary().verdict, Judgement::kPass);
   EXPECT_THAT(
       summary_text(summary(), "chamber run", "out"),
       testing::AllOf(testing::HasSubstr("1 candidate failed without repeating"), testing::HasSubstr("out/runs/")));
+}
+
+TEST_F(ExploreFinding, KeepsALossThatOnlyUpstreamsTimeoutsShowed) {
+  const Finding loss = investigated(failure_if(true, SymptomKind::kDowntime, "down"), [](const Record& one) {
+    return one.trial.slowdown > 1 ? failure_if(true, SymptomKind::kData, "lost")
+                                  : failure_if(true, SymptomKind::kDowntime, "down");
+  });
+  EXPECT_EQ(std::pair(loss.standing, loss.symptom.type), std::pair(Standing::kConfirmed, std::string("lost")));
+  EXPECT_EQ(summary().verdict, Judgement::kFail);
+  EXPECT_THAT(summary().kept, testing::Contains(4));
+}
+
+TEST_F(ExploreFinding, KeepsALossThatIsNoCandidate) {
+  const auto down = failure_if(true, SymptomKind::kDowntime, "down");
+  records_ = {{1, Stage::kPair, 0, trial_, down},
+              {2, Stage::kConfirm, 1, trial_, failure_if(true, SymptomKind::kUnhealthy, "unhealthy")},
+              {3, Stage::kConfirm, 2, trial_, failure_if(true, SymptomKind::kData, "lost")}};
+  std::vector<Finding> dismissed = findings_of(space_, records_);
+  for (Finding& finding : dismissed) finding.standing = Standing::kNotRepeated;
+  const Summary result = summarise(space_, records_, dismissed);
+  EXPECT_EQ(result.verdict, Judgement::kInconclusive);
+  EXPECT_THAT(result.kept, testing::Contains(3));
 }
 
 TEST_F(ExploreFinding, AnotherFailureConfirmsNothingButIsACandidate) {
@@ -84,7 +122,7 @@ TEST_F(ExploreFinding, AnotherFailureConfirmsNothingButIsACandidate) {
   EXPECT_EQ(std::pair(crash.standing, crash.symptom.kind), std::pair(Standing::kConfirmed, SymptomKind::kCrash));
   const Summary result = summary();
   ASSERT_EQ(result.findings.size(), 2U);
-  EXPECT_EQ(result.findings[1].standing, Standing::kNotRepeated);
+  EXPECT_EQ(result.findings[1].standing, Standing::kSeenOnce);
 }
 
 TEST_F(ExploreFinding, KeepsALossThatOnlyAConfirmationShowed) {

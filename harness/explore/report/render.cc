@@ -26,7 +26,7 @@ const char* verdict_word(Judgement verdict) {
 }
 
 const char* standing_text(const Finding& finding) {
-  static constexpr std::array kTexts{"confirmed", "lost data, not confirmed", "not confirmed yet",
+  static constexpr std::array kTexts{"confirmed", "seen, but not confirmed", "not confirmed yet",
                                      "dismissed: it did not repeat", "dismissed: it needs chamber's short timeouts"};
   return kTexts.at(static_cast<std::size_t>(finding.standing));
 }

@@ -44,6 +44,18 @@ void add_remark(std::vector<Remark>& remarks, const std::string& text, int trial
   (found == remarks.end() ? remarks.emplace_back(Remark{text}) : *found).trials.push_back(trial);
 }
 
+// The first trial of each kind of wrong data, also if it is no candidate.
+std::vector<const Record*> first_proofs(const Records& records) {
+  std::vector<const Record*> proofs;
+  std::set<std::string> groups;
+  for (const Record& record : records) {
+    const std::vector<TrialSymptom>& symptoms = record.result.symptoms;
+    const auto proof = std::ranges::find_if(symptoms, &TrialSymptom::is_proof);
+    if (proof != symptoms.end() && groups.insert(proof->group()).second) proofs.push_back(&record);
+  }
+  return proofs;
+}
+
 std::vector<int> runs_that_matter(const Summary& summary) {
   std::set<int> kept;
   for (const Finding& finding : summary.findings) {
@@ -51,6 +63,7 @@ std::vector<int> runs_that_matter(const Summary& summary) {
     // They become candidates if it is dismissed.
     if (finding.standing == Standing::kOpen) kept.insert(finding.duplicates.begin(), finding.duplicates.end());
   }
+  for (const Record* const proof : first_proofs(summary.trials)) kept.insert(proof->number);
   for (const Remark& remark : summary.known) kept.insert(remark.trials.front());
   int undecided = 0;
   for (const Record& record : summary.trials) {
@@ -59,6 +72,12 @@ std::vector<int> runs_that_matter(const Summary& summary) {
       kept.insert(record.number);
   }
   return {kept.begin(), kept.end()};
+}
+
+std::string unconfirmed_text(const TrialSymptom& symptom, int trial) {
+  if (symptom.type == "lost") return "Data was lost, but the loss could not be confirmed.";
+  return fmt::format("Trial {} showed {}, which could not be confirmed; see its run.", trial,
+                     symptom.kind == SymptomKind::kData ? "wrong data" : "a failure of \"" + symptom.check + "\"");
 }
 
 std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_is_dropped) {
@@ -74,8 +93,9 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
     return record.stage == Stage::kBaseline && !symptoms.empty() && symptoms.front().kind <= SymptomKind::kCrash;
   });
   std::string doubt;
-  if (count(Standing::kSeenOnce) > 0) {
-    doubt = "Data was lost, but the loss could not be confirmed.";
+  if (const auto seen = std::ranges::find(summary.findings, Standing::kSeenOnce, &Finding::standing);
+      seen != summary.findings.end()) {
+    doubt = unconfirmed_text(seen->symptom, seen->candidate);
   } else if (count(Standing::kOpen) > 0) {
     doubt = fmt::format("The search ended with {}; continue it with --resume.",
                         plural(count(Standing::kOpen), "unconfirmed candidate"));
@@ -84,6 +104,8 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
   } else if (grave_baseline != summary.trials.end()) {
     doubt = fmt::format("Trial {} ({}) failed without a fault; see its run.", grave_baseline->number,
                         grave_baseline->trial.variant);
+  } else if (const std::vector<const Record*> proofs = first_proofs(summary.trials); !proofs.empty()) {
+    doubt = unconfirmed_text(proofs.front()->result.symptoms.front(), proofs.front()->number);
   } else if (summary.searched == 0) {
     doubt = "No trial with a fault has ended; give the search more time.";
   } else if (2 * summary.inconclusive > summary.searched) {
@@ -101,11 +123,12 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
 document::Shape<Finding> finding_shape() {
   const auto number = document::count<int>();
   const auto standing = document::choice<Standing>(
-      "a status", {{"confirmed", Standing::kConfirmed, "It failed twice in up to five new cells."},
-                   {"seen_once", Standing::kSeenOnce, "Lost data that could not be confirmed."},
-                   {"open", Standing::kOpen, "Its confirmation has not ended."},
-                   {"not_repeated", Standing::kNotRepeated, "It did not fail twice in new cells."},
-                   {"short_timeouts", Standing::kShortTimeouts, "Downtime that upstream's timeouts avoid."}});
+      "a status",
+      {{"confirmed", Standing::kConfirmed, "It failed twice in up to five new cells."},
+       {"seen_once", Standing::kSeenOnce, "Wrong data, or a grave failure that showed twice, without confirmation."},
+       {"open", Standing::kOpen, "Its confirmation has not ended."},
+       {"not_repeated", Standing::kNotRepeated, "It did not fail twice in new cells."},
+       {"short_timeouts", Standing::kShortTimeouts, "Downtime that upstream's timeouts avoid."}});
   const auto upstream = document::choice<Upstream>(
       "a result", {{"not_needed", Upstream::kNotNeeded, "chamber's short timeouts play no part."},
                    {"not_tried", Upstream::kNotTried, "No such run was conclusive."},
@@ -198,8 +221,8 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
 }
 
 std::string scenario_path(const Finding& finding) {
-  const bool is_open_loss = finding.standing == Standing::kOpen && finding.symptom.type == "lost";
-  return finding.standing <= Standing::kSeenOnce || is_open_loss ? "findings/" + finding.name + ".yaml" : "";
+  const bool is_open_proof = finding.standing == Standing::kOpen && finding.symptom.is_proof();
+  return finding.standing <= Standing::kSeenOnce || is_open_proof ? "findings/" + finding.name + ".yaml" : "";
 }
 
 std::string summary_json(const Summary& summary) {

@@ -1,0 +1,146 @@
+// The report, the matrix, measure, the gate and explore read one run the same way. The test is here because explore is
+// the only layer above all the others.
+#include <gmock/gmock.h>
+
+#include "harness/check/run_checks.h"
+#include "harness/check/safety/no_lost_acks.h"
+#include "harness/check/safety/rollback.h"
+#include "harness/explore/findings/classify.h"
+#include "harness/explore/test_search.h"
+#include "matrix/run/outcome.h"
+#include "reports/answer/answer.h"
+#include "reports/gate/gate.h"
+#include "reports/matrix/downtime_report.h"
+#include "reports/run/render.h"
+#include "reports/run/test_runs.h"
+
+namespace chamber::explore {
+namespace {
+
+struct AnswerRow {
+  const char* name;
+  // The run.
+  int lost_appends;
+  bool has_final_read;
+  enum class Checked : std::uint8_t { kEnforced, kNotEnforced, kAroundRollback, kNotAtAll } checked;
+  // Its answer.
+  LossState state;
+  Judgement judgement;
+  const char* in_report;  // how the line on data starts
+  const char* in_matrix;  // likewise
+  const char* in_measurement;
+  int exit_code_of_measure;
+};
+
+// Appends during a kill. The final read lacks the first of them.
+History appends_of(const AnswerRow& row) {
+  History history = test_slow_history();
+  std::vector<std::int64_t> stored;
+  std::int64_t value = 0;
+  for (Operation& operation : history.operations) {
+    operation.function = Function::kAppend;
+    operation.value = ++value;
+    if (operation.outcome == Outcome::kOk && value > row.lost_appends) stored.push_back(value);
+  }
+  if (!row.has_final_read) return history;
+  Operation read = history.operations.back();
+  read.function = Function::kRead;
+  read.value.reset();
+  read.final = true;
+  read.intended = read.start = read.end = history.complete_until;
+  history.set_payload(read, stored);
+  history.operations.push_back(read);
+  return history;
+}
+
+Report report_of(const AnswerRow& row) {
+  using enum AnswerRow::Checked;
+  const History history = appends_of(row);
+  const auto count_acks = [](const History& part) { return check_no_lost_acks(part, {.workload = "shop.orders"}); };
+  Check check{"no_lost_acks shop.orders", count_acks};
+  if (row.checked == kNotEnforced) check.not_enforced = "replication is asynchronous";
+  if (row.checked == kAroundRollback)
+    check.run = [&](const History& whole) { return check_around_rollback(whole, "kill", count_acks); };
+  if (row.checked == kNotAtAll) check.applies = [](const History&) { return false; };
+  Report report;
+  report.record = test_record();
+  report.verdict = run_checks(history, {&check, 1});
+  add_history(history, "no such folder", report);
+  return report;
+}
+
+// Through the files that a run and a matrix write.
+matrix::MatrixResult stored_matrix_of(const Report& report, bool is_measurement) {
+  const nlohmann::json run = nlohmann::json::parse(render_json(report));
+  matrix::MatrixResult result{.matrix = "m", .about = "", .digest = "d", .axes = {"scenario"}};
+  result.is_measurement = is_measurement;
+  matrix::CaseResult test{.id = "shop", .values = {"shop"}, .required = true};
+  test.attempts = {matrix::attempt_from_result(run, "run", is_measurement).value()};
+  test.status = matrix::status_of(test.attempts);
+  result.cases = {test};
+  return matrix::matrix_result_from_json(to_json(result), "matrix").value();
+}
+
+GateResult gated(const matrix::MatrixResult& result) {
+  const Gate gate = read_gate("{name: g, about: A gate., rules: [{rule: required_cells}]}", "gate.yaml").value();
+  return judge(gate, evidence_of({{"matrix", result}}).value(), day_from("2026-11-21").value());
+}
+
+std::string data_line_of(const Report& report) {
+  const RunAnswer answer = answer_of(report);
+  const auto data = std::ranges::find(answer.lines, "Data", &RunAnswer::Line::label);
+  return data == answer.lines.end() ? "" : data->text;
+}
+
+TEST(OneAnswer, EveryReaderOfARunAgreesAboutItsData) {
+  using enum AnswerRow::Checked;
+  using enum LossState;
+  using enum Judgement;
+  constexpr const char* kLostThree = "shop.orders lost 3 of 88";
+  constexpr const char* kUnconfirmed = "No enforced check confirmed";
+  const std::vector<AnswerRow> rows = {
+      {"intact", 0, true, kEnforced, kNone, kPass, "No data was lost", "none", "0", 0},
+      {"intact, not enforced", 0, true, kNotEnforced, kNone, kPass, "No data was lost", "none", "0", 0},
+      {"lost", 3, true, kEnforced, kLost, kFail, kLostThree, "no_lost_acks shop.orders: 88 writes", "3", 1},
+      {"excused", 3, true, kNotEnforced, kLost, kPass, kLostThree, "no_lost_acks shop.orders: would fail", "3", 1},
+      {"rolled back", 3, true, kAroundRollback, kRolledBack, kPass, "Apart from the writes that the restore took back",
+       "shop.orders: rolled back by kill", "rolled back", 0},
+      {"inconclusive", 0, false, kEnforced, kUnknown, kInconclusive, kUnconfirmed, "unknown; ", "unknown", 4},
+      {"inconclusive, not enforced", 0, false, kNotEnforced, kUnknown, kPass, kUnconfirmed, "unknown; ", "unknown", 0},
+      {"not checked", 3, true, kNotAtAll, kNotChecked, kPass, "This run did not check", "", "not checked", 0}};
+  const Space space = space_of({"postgres-switchover"});
+  for (const AnswerRow& row : rows) {
+    SCOPED_TRACE(row.name);
+    const Report report = report_of(row);
+    EXPECT_EQ(conclude(report).judgement, row.judgement);
+    EXPECT_THAT(data_line_of(report), testing::StartsWith(row.in_report));
+
+    const matrix::MatrixResult plain = stored_matrix_of(report, false);
+    const matrix::Facts& facts = plain.cases.at(0).attempts.at(0).facts;
+    const std::vector<std::string>& lines = facts.impact.value().data_lost;
+    EXPECT_EQ(plain.exit_code(), exit_code(row.judgement));
+    EXPECT_EQ(facts.downtimes.at(0).data_loss, row.state);
+    EXPECT_EQ(lines.empty(), row.state == kNotChecked);
+    EXPECT_THAT(lines, testing::Each(testing::StartsWith(row.in_matrix)));
+
+    const matrix::MatrixResult measured = stored_matrix_of(report, true);
+    const auto column = std::ranges::find(downtime_view::kColumns, "Lost writes") - downtime_view::kColumns.begin();
+    const downtime_view::Cells cells = downtime_view::cells(matrix::summarize_downtime(measured).at(0).variants.at(0));
+    EXPECT_EQ(cells.at(static_cast<std::size_t>(column)), row.in_measurement);
+    EXPECT_EQ(measured.exit_code(), row.exit_code_of_measure);
+
+    EXPECT_EQ(gated(plain).pass, row.judgement == kPass);
+    EXPECT_EQ(gated(measured).pass, row.exit_code_of_measure == 0);
+    if (row.state == kLost) {
+      EXPECT_THAT(render_gate_text(gated(measured)), testing::HasSubstr("3 lost"));
+    }
+
+    const TrialResult trial = classify(space, {.faults = {{"kill postgres.primary"}}}, report, {});
+    EXPECT_EQ(trial.data_loss, row.state);
+    EXPECT_EQ(trial.ending == Ending::kFailed, row.judgement == kFail);
+    EXPECT_EQ(trial.ending == Ending::kPassed, row.judgement == kPass);
+  }
+}
+
+}  // namespace
+}  // namespace chamber::explore
