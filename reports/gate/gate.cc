@@ -154,7 +154,7 @@ class Judge {
     for (const CaseResult* const test : cases_) {
       if (!rule.cases || matrix::fits_pattern(*rule.cases, test->id)) cases.push_back(test);
     }
-    gate::Finding finding = kind->look(rule, cases, around_);
+    gate::RuleFinding finding = kind->look(rule, cases, around_);
     if (cases.empty()) finding = {.holds = false, .evidence = "there is no case", .offenders = {}};
     if (cases.empty() && rule.cases) finding.evidence += " that matches " + *rule.cases;
     rule_notes_.insert(rule_notes_.end(), finding.notes.begin(), finding.notes.end());
@@ -168,7 +168,7 @@ class Judge {
 
   // The rule is shown only when a case has a known defect.
   std::optional<RuleResult> judge_known_defects() {
-    const gate::Finding finding = gate::known_defects({}, cases_, around_);
+    const gate::RuleFinding finding = gate::known_defects({}, cases_, around_);
     if (finding.holds) return std::nullopt;
     RuleResult result =
         result_of(std::string(kKnownDefectsRule),
@@ -178,7 +178,7 @@ class Judge {
     return result;
   }
 
-  static RuleResult result_of(std::string rule, std::string says, const gate::Finding& finding) {
+  static RuleResult result_of(std::string rule, std::string says, const gate::RuleFinding& finding) {
     RuleResult result{
         .rule = std::move(rule), .says = std::move(says), .evidence = finding.evidence, .undecided = finding.undecided};
     for (const gate::Offender& offender : finding.offenders) result.offenders.push_back(text_of(offender));
@@ -188,7 +188,7 @@ class Judge {
 
   // A broken rule is waived when it holds for the cases that no waiver in force names, or when one is for all of it.
   void waive(const std::function<bool(const gate::Cases&)>& holds_for, const gate::Cases& cases,
-             const gate::Finding& finding, RuleResult& result) {
+             const gate::RuleFinding& finding, RuleResult& result) {
     std::vector<std::size_t> waivers;
     for (std::size_t i = 0; i < gate_.waivers.size(); ++i) {
       if (*gate_.waivers[i].rule == result.rule && *gate_.waivers[i].until >= today_) waivers.push_back(i);
@@ -232,7 +232,7 @@ class Judge {
     return waivers;
   }
 
-  static bool covers_one(const Waiver& waiver, const gate::Finding& finding) {
+  static bool covers_one(const Waiver& waiver, const gate::RuleFinding& finding) {
     return std::any_of(finding.offenders.begin(), finding.offenders.end(), [&](const gate::Offender& offender) {
       return !offender.test.empty() && waives(waiver, CaseResult{.id = offender.test});
     });

@@ -91,8 +91,8 @@ std::vector<const Attempt*> measured_attempts(const CaseResult& test) {
 }
 
 // A known defect is left to the rule known_defects, so that one waiver covers it.
-Finding required_cases(const GateRule&, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding required_cases(const GateRule&, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   std::uint64_t required = 0;
   std::map<Status, std::uint64_t> counts;
   std::set<std::string> scenarios_not_run;
@@ -120,8 +120,8 @@ Finding required_cases(const GateRule&, const Cases& cases, const Surroundings&)
   return finding;
 }
 
-Finding known_defects(const GateRule&, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding known_defects(const GateRule&, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   for (const CaseResult* const test : cases) {
     if (test->status == Status::kKnownDefect) finding.offenders.push_back(offender(*test));
   }
@@ -130,8 +130,8 @@ Finding known_defects(const GateRule&, const Cases& cases, const Surroundings&) 
   return finding;
 }
 
-Finding nothing_inconclusive(const GateRule&, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding nothing_inconclusive(const GateRule&, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   std::uint64_t verdicts = 0;
   for (const CaseResult* const test : cases) {
     verdicts += judged(*test) == nullptr ? 0 : 1;
@@ -144,7 +144,7 @@ Finding nothing_inconclusive(const GateRule&, const Cases& cases, const Surround
   return finding;
 }
 
-Finding availability(const GateRule& rule, const Cases& cases, const Surroundings&) {
+RuleFinding availability(const GateRule& rule, const Cases& cases, const Surroundings&) {
   struct Sum {
     std::uint64_t operations = 0;
     std::uint64_t served = 0;
@@ -164,7 +164,7 @@ Finding availability(const GateRule& rule, const Cases& cases, const Surrounding
       }
     }
   }
-  Finding finding;
+  RuleFinding finding;
   const double least = (**rule.at_least).percent;
   for (auto& [workload, sum] : sums) {
     const double share = percent(sum.served, sum.operations);
@@ -179,8 +179,8 @@ Finding availability(const GateRule& rule, const Cases& cases, const Surrounding
   return finding;
 }
 
-Finding latency(const GateRule& rule, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding latency(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   double worst = 0;
   std::uint64_t measured = 0;
   const double most = seconds(**rule.limit) * 1000;
@@ -201,8 +201,8 @@ Finding latency(const GateRule& rule, const Cases& cases, const Surroundings&) {
   return finding;
 }
 
-Finding outages(const GateRule&, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding outages(const GateRule&, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   std::uint64_t measured = 0;
   std::uint64_t known = 0;
   for (const Measurement& one : measurements_of(cases)) {
@@ -229,9 +229,9 @@ Finding outages(const GateRule&, const Cases& cases, const Surroundings&) {
   return finding;
 }
 
-Finding error_budget(const GateRule& rule, const Cases& cases, const Surroundings&) {
+RuleFinding error_budget(const GateRule& rule, const Cases& cases, const Surroundings&) {
   constexpr double kMonth = 30 * 24 * 60 * 60;
-  Finding finding;
+  RuleFinding finding;
   std::map<std::string, double> spent;
   for (const GateHarm& harm : rule.harms) {
     const std::map<std::string, double> longest = longest_outages(rule, *harm.cases, cases);
@@ -251,8 +251,8 @@ Finding error_budget(const GateRule& rule, const Cases& cases, const Surrounding
   return finding;
 }
 
-Finding bring_up(const GateRule& rule, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding bring_up(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   double worst = 0;
   std::uint64_t measured = 0;
   for (const Measurement& one : measurements_of(cases)) {
@@ -269,8 +269,8 @@ Finding bring_up(const GateRule& rule, const Cases& cases, const Surroundings&) 
   return finding;
 }
 
-Finding flakes(const GateRule& rule, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding flakes(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   std::uint64_t ran = 0;
   for (const CaseResult* const test : cases) {
     ran += test->attempts.empty() ? 0 : 1;
@@ -285,8 +285,8 @@ Finding flakes(const GateRule& rule, const Cases& cases, const Surroundings&) {
   return finding;
 }
 
-Finding chaos(const GateRule& rule, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding chaos(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   double survived_s = 0;
   std::uint64_t faults = 0;
   for (const CaseResult* const test : cases) {
@@ -308,8 +308,8 @@ Finding chaos(const GateRule& rule, const Cases& cases, const Surroundings&) {
 }
 
 // A stand-in at any attempt is one: nobody knows what the real engine would have done.
-Finding real_engines(const GateRule& rule, const Cases& cases, const Surroundings&) {
-  Finding finding;
+RuleFinding real_engines(const GateRule& rule, const Cases& cases, const Surroundings&) {
+  RuleFinding finding;
   std::uint64_t ran = 0;
   std::set<std::string> there;
   const auto asked = [&rule](const std::string& component) {
@@ -340,8 +340,8 @@ Finding real_engines(const GateRule& rule, const Cases& cases, const Surrounding
 }
 
 // By the attempts that count: what is older than that says little of today's release.
-Finding age(const GateRule& rule, const Cases& cases, const Surroundings& around) {
-  Finding finding;
+RuleFinding age(const GateRule& rule, const Cases& cases, const Surroundings& around) {
+  RuleFinding finding;
   std::optional<Day> oldest;
   for (const CaseResult* const test : cases) {
     const Attempt* const attempt = test->telling();

@@ -13,7 +13,7 @@ struct Offender {
   std::string what;  // "99.2 % of vault.register, at least 99.9 %"
 };
 
-struct Finding {
+struct RuleFinding {
   bool holds = false;
   std::string evidence;  // one line
   std::vector<Offender> offenders;
@@ -39,18 +39,18 @@ struct Surroundings {
 // what a failed attempt measured. An inconclusive attempt that was retried measured nothing reliable.
 [[nodiscard]] std::vector<const matrix::Attempt*> measured_attempts(const matrix::CaseResult& test);
 
-[[nodiscard]] Finding required_cases(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding known_defects(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding nothing_inconclusive(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding availability(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding latency(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding outages(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding error_budget(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding bring_up(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding flakes(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding chaos(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding real_engines(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding no_regression(const GateRule& rule, const Cases& cases, const Surroundings& around);
-[[nodiscard]] Finding age(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding required_cases(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding known_defects(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding nothing_inconclusive(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding availability(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding latency(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding outages(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding error_budget(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding bring_up(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding flakes(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding chaos(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding real_engines(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding no_regression(const GateRule& rule, const Cases& cases, const Surroundings& around);
+[[nodiscard]] RuleFinding age(const GateRule& rule, const Cases& cases, const Surroundings& around);
 
 }  // namespace chamber::gate

@@ -71,7 +71,7 @@ std::vector<Offender> short_of_runs(const std::vector<Difference>& all, const st
 }
 
 // More runs would not help a figure that only one side has, so it is named and does not break the rule.
-void note_one_sided(const std::vector<Difference>& all, Change side, const std::string& where, Finding& finding) {
+void note_one_sided(const std::vector<Difference>& all, Change side, const std::string& where, RuleFinding& finding) {
   std::set<std::string> scenarios;
   std::uint64_t figures = 0;
   for (const Difference& one : all) {
@@ -85,7 +85,7 @@ void note_one_sided(const std::vector<Difference>& all, Change side, const std::
                                       plural(figures, "figure"), where, fmt::join(scenarios, ", ")));
 }
 
-void note_changed_overrides(const EarlierRelease& baseline, const Candidate& candidate, Finding& finding) {
+void note_changed_overrides(const EarlierRelease& baseline, const Candidate& candidate, RuleFinding& finding) {
   const PairedSetups paired(baseline.figures, candidate.figures);
   for (const auto& [key, runs] : candidate.runs) {
     const std::string shared = paired.name(key.first, key.second);
@@ -103,7 +103,7 @@ std::string how_to_decide(const Difference& one) {
                      plural(more(one.runs_after), "more run"), more(one.runs_before));
 }
 
-void list_undecided(const std::vector<Difference>& all, Finding& finding) {
+void list_undecided(const std::vector<Difference>& all, RuleFinding& finding) {
   std::size_t count = 0;
   for (const Difference& one : all) {
     if (one.change != Change::kUndecided) continue;
@@ -122,7 +122,7 @@ void list_undecided(const std::vector<Difference>& all, Finding& finding) {
 
 // Later runs that are all worse than the earlier ones block even where no test can rule out chance among so many
 // figures.
-void note_frequent_false_alarms(const std::vector<Difference>& all, Finding& finding) {
+void note_frequent_false_alarms(const std::vector<Difference>& all, RuleFinding& finding) {
   std::size_t wide = 0;
   double chance = 0;
   for (const Difference& one : all) {
@@ -140,7 +140,7 @@ void note_frequent_false_alarms(const std::vector<Difference>& all, Finding& fin
 
 }  // namespace
 
-Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& around) {
+RuleFinding no_regression(const GateRule&, const Cases& cases, const Surroundings& around) {
   if (around.earlier == nullptr || around.earlier->release.empty()) {
     return {.holds = false,
             .evidence = around.earlier == nullptr
@@ -151,7 +151,7 @@ Finding no_regression(const GateRule&, const Cases& cases, const Surroundings& a
   const EarlierRelease& baseline = *around.earlier;
   const Candidate candidate = candidate_of(cases);
   const std::vector<Difference> all = compare_with(baseline, candidate);
-  Finding finding;
+  RuleFinding finding;
   for (const Difference& one : all) {
     if (one.change == Change::kWorse) finding.offenders.push_back({"", one.text()});
   }

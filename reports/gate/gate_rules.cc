@@ -48,7 +48,8 @@ std::string which(const GateRule& rule, const char* all) {
 using Kinds = std::vector<RuleKind>;
 
 void add(Kinds& kinds, const std::string& name, const std::string& doc, Shape<GateRule> shape,
-         std::string (*says)(const GateRule&), Finding (*look)(const GateRule&, const Cases&, const Surroundings&)) {
+         std::string (*says)(const GateRule&),
+         RuleFinding (*look)(const GateRule&, const Cases&, const Surroundings&)) {
   kinds.push_back({name, doc, std::move(shape), says, look});
 }
 

@@ -14,7 +14,7 @@ struct RuleKind {
   std::string doc;
   document::Shape<GateRule> shape;
   std::string (*says)(const GateRule& rule);
-  Finding (*look)(const GateRule& rule, const Cases& cases, const Surroundings& around);
+  RuleFinding (*look)(const GateRule& rule, const Cases& cases, const Surroundings& around);
 };
 [[nodiscard]] const std::vector<RuleKind>& rule_kinds();
 
