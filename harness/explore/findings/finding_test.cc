@@ -118,11 +118,11 @@ TEST_F(ExploreFinding, KeepsALossThatIsNoCandidate) {
 
 TEST_F(ExploreFinding, AnotherFailureConfirmsNothingButIsACandidate) {
   const auto crashes = [](const Record&) { return failure_if(true, SymptomKind::kCrash); };
-  const Finding crash = investigated(failure_if(true), crashes);
+  const Finding crash = investigated(failure_if(true, SymptomKind::kReplicas), crashes);
   EXPECT_EQ(std::pair(crash.standing, crash.symptom.kind), std::pair(Standing::kConfirmed, SymptomKind::kCrash));
   const Summary result = summary();
   ASSERT_EQ(result.findings.size(), 2U);
-  EXPECT_EQ(result.findings[1].standing, Standing::kSeenOnce);
+  EXPECT_EQ(result.findings[1].standing, Standing::kNotRepeated);
 }
 
 TEST_F(ExploreFinding, KeepsALossThatOnlyAConfirmationShowed) {
