@@ -127,8 +127,8 @@ Shape<Exclusion> exclusion_shape() {
 
 Shape<Axes> axes_shape() {
   const Shape<Values> axis = axis_shape();
-  const auto versions =
-      document::map_of(document::label("a component's name"), axis, "a map from components to versions");
+  const auto versions = document::map_of(document::label("a component's name"), axis,
+                                         "a map from components to versions, such as {patroni: [pinned, current]}");
   Axes initial;
   initial.environment = {{"as-written", {}}};
   initial.configuration = {{"minimal", {}}};

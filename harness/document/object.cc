@@ -3,8 +3,30 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 namespace chamber::document {
+namespace {
+
+constexpr int kDeepestMisplacedKey = 2;
+
+// The paths at which this key is valid, `levels` maps below the one that `schema` describes.
+void add_places_of_key(const Json& schema, const std::string& key, const std::string& path, int levels,
+                       std::set<std::string>& places) {
+  if (!schema.is_object()) return;
+  for (const char* const list : {"anyOf", "oneOf"}) {
+    if (!schema.contains(list)) continue;
+    for (const Json& form : schema.at(list)) add_places_of_key(form, key, path, levels, places);
+  }
+  if (schema.contains("items")) add_places_of_key(schema.at("items"), key, path + "[]", levels, places);
+  if (!schema.contains("properties")) return;
+  for (const auto& [name, below] : schema.at("properties").items()) {
+    if (levels == 0 && name == key) places.insert(fmt::format("{}.{}", path, key));
+    if (levels > 0) add_places_of_key(below, key, fmt::format("{}.{}", path, name), levels - 1, places);
+  }
+}
+
+}  // namespace
 
 Fields::Fields(std::string what, std::string doc) : what_(std::move(what)), doc_(std::move(doc)) {}
 Fields::Fields(const Fields& other) = default;
@@ -31,7 +53,14 @@ bool Fields::read(void* object, const Node& node, Mistakes& mistakes) const {
   std::vector<std::string> known;
   for (const Field& field : fields_) {
     known.push_back(field.key);
-    if (const Node* const child = node.find(field.key)) {
+    const Node* const child = node.find(field.key);
+    if (Mistakes without_key; child != nullptr && child->kind == Node::Kind::kNothing) {
+      if (field.set(object, *child, without_key)) continue;
+      mistakes.add(child->source,
+                   fmt::format("the key {} has no value; write one{}{}", quote(field.key),
+                               field.required ? "" : ", or remove the key", field.doc.empty() ? "" : ": " + field.doc));
+      good = false;
+    } else if (child != nullptr) {
       good = field.set(object, *child, mistakes) && good;
     } else if (field.required) {
       mistakes.add(node.source, fmt::format("{} needs the key {}{}{}", what_, quote(field.key),
@@ -42,8 +71,16 @@ bool Fields::read(void* object, const Node& node, Mistakes& mistakes) const {
   bool all_known = true;
   for (const Entry& entry : node.entries) {
     if (std::find(known.begin(), known.end(), entry.key) != known.end()) continue;
+    // Searching the schema is slow, so only the first unknown key of a map gets that.
+    std::set<std::string> places;
+    for (int levels = 0; all_known && places.empty() && levels < kDeepestMisplacedKey; ++levels) {
+      for (const Field& field : fields_) add_places_of_key(field.schema, entry.key, field.key, levels, places);
+    }
+    const bool is_misplaced = !places.empty() && places.size() <= 3 && closest(entry.key, known).empty();
     mistakes.add(entry.key_source,
-                 fmt::format("unknown key {} in {}{}", quote(entry.key), what_, did_you_mean(entry.key, known)));
+                 fmt::format("unknown key {} in {}{}", quote(entry.key), what_,
+                             is_misplaced ? fmt::format("; it belongs at {}", fmt::join(places, " or "))
+                                          : did_you_mean(entry.key, known)));
     all_known = false;
   }
   const auto present = [&node](const std::string& key) { return node.find(key) != nullptr; };

@@ -120,7 +120,9 @@ Parsed<ByteSize> parse_byte_size(std::string_view text) {
   ByteSize size;
   if (whole(take_digits(rest), size.bytes)) {
     for (const Unit& unit : kSizeUnits) {
-      if (rest == unit.name && !__builtin_mul_overflow(size.bytes, unit.size, &size.bytes)) return size;
+      // Kubernetes writes 1GiB as 1Gi.
+      const bool is_unit = rest == unit.name || (!rest.empty() && std::string(rest) + "B" == unit.name);
+      if (is_unit && !__builtin_mul_overflow(size.bytes, unit.size, &size.bytes)) return size;
     }
   }
   return wrong(text, "a size", "a whole number with a unit (B, KiB, MiB, GiB), such as 64KiB");

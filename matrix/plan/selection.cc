@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/cell/substrates.h"
+#include "harness/document/suggest/near_words.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::matrix {
@@ -51,8 +52,16 @@ Axis scenario_axis(const Matrix& matrix, const language::Catalogue& catalogue, M
       add_value(axis, *pattern);
       continue;
     }
+    const auto file = catalogue.find(*pattern);
+    const auto entry = std::ranges::find_if(
+        catalogue.entries(), [&](const auto& one) { return file && one.name == *pattern && one.file == *file; });
+    if (entry != catalogue.entries().end()) {
+      add_value(axis, fmt::format("{}/{}", entry->family, entry->name));
+      continue;
+    }
+    const std::string near = document::suggest_near_words(*pattern, names);
     mistakes.add(pattern.source, fmt::format("no scenario is called {}{}", document::quote(*pattern),
-                                             document::did_you_mean(*pattern, names)));
+                                             near.empty() ? "; `chamber list` shows all" : near));
   }
   return axis;
 }
@@ -119,7 +128,8 @@ Pattern resolve(const Selector& selector, const std::vector<Axis>& axes, Mistake
     for (const Located<std::string>& value : wanted) {
       bool found = false;
       for (std::size_t i = 0; i < axis->values.size(); ++i) {
-        if (!fits_pattern(*value, axis->values[i])) continue;
+        const bool is_short_name = name == "scenario" && axis->values[i].ends_with("/" + *value);
+        if (!is_short_name && !fits_pattern(*value, axis->values[i])) continue;
         found = true;
         values[i] = true;
       }

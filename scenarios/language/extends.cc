@@ -90,11 +90,32 @@ class Extension {
       is_itself = is_itself || file;
       if (!file) tried.push_back(name.string() + (document::is_yaml_name(named.text) ? "" : ".yaml"));
     }
+    const std::vector<Found> namesakes = in_any_family(named.text, order, asks);
+    if (namesakes.size() == 1) return namesakes.front();
+    if (!namesakes.empty()) {
+      mistakes_.add(named.source, fmt::format("{} is in more than one family; write FAMILY/NAME", quote(named.text)));
+      return std::nullopt;
+    }
     const std::string missing = tried.empty() ? quote(named.text) : fmt::format("{}", fmt::join(tried, " or "));
     mistakes_.add(named.source, fmt::format("{}there is no {}{}; write FAMILY/NAME of a scenario, or parts/NAME",
                                             is_itself ? "the file extends itself: " : "",
                                             is_itself && tried.empty() ? "other " : "", missing));
     return std::nullopt;
+  }
+
+  // The files with this short name, of the first folder that has any.
+  std::vector<Found> in_any_family(const std::string& name, const std::vector<std::size_t>& order,
+                                   const Found& asks) const {
+    std::vector<Found> found;
+    for (const std::size_t folder : order) {
+      if (folder >= folders_.size() || !found.empty() || name.find('/') != std::string::npos) break;
+      std::error_code missing;
+      for (const fs::path& family : fs::directory_iterator(folders_[folder], missing)) {
+        const auto file = document::find_yaml(family / name);
+        if (file && !is_same(*file, asks.file)) found.push_back({*file, folder});
+      }
+    }
+    return found;
   }
 
   static std::set<std::string> load_names(const Node& scenario) {

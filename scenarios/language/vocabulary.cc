@@ -9,6 +9,7 @@
 
 #include "harness/cell/target_list.h"
 #include "harness/document/json_value.h"
+#include "harness/document/suggest/near_words.h"
 #include "scenarios/language/events/relative_target.h"
 
 namespace chamber::language {
@@ -98,13 +99,23 @@ Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   for (const ComponentSpec& spec : vocabulary.components) components.push_back(spec.name);
   const std::string node_pattern = fmt::format("^({})(-[0-9]|{})$", fmt::join(components, "|"), kRelativeTargetPattern);
   const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
-  const auto read = [by_name, components](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+  std::vector<std::string> names;
+  for (const TargetSpec& target : vocabulary.targets) names.push_back(target.name);
+  const auto read = [by_name, components, names](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     const bool is_node =
         node.kind == Node::Kind::kScalar &&
         std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
     const std::optional<RelativeTarget> relative = relative_target(node.text);
     const bool is_relative = relative && std::ranges::count(components, relative->component) > 0;
-    return is_node || is_relative ? std::optional(node.text) : by_name.read(node, mistakes);
+    if (is_node || is_relative) return node.text;
+    if (node.kind != Node::Kind::kScalar || std::ranges::count(names, node.text) > 0)
+      return by_name.read(node, mistakes);
+    std::string advice = node.text.starts_with("zone")
+                             ? "; for a whole zone, target a node or role in it and add `scope: zone`"
+                             : document::suggest_near_words(node.text, names);
+    if (advice.empty()) advice = "; write a node such as vault-0, or one of `chamber list targets`";
+    mistakes.add(node.source, fmt::format("{} is not a target{}", document::quote(node.text), advice));
+    return std::nullopt;
   };
   return {"a target", schema, read, [](const std::string& name) { return Json(name); }};
 }

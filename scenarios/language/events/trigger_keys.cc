@@ -40,6 +40,9 @@ Shape<std::string> event_name_shape(const Vocabulary& vocabulary) {
       [names, problem = vocabulary.events_problem](const document::Node& node) -> document::Parsed<std::string> {
     if (std::ranges::count(names, node.text) > 0) return node.text;
     if (!problem.empty()) return tl::unexpected("the list of events cannot be read: " + problem);
+    if (document::parse_duration(node.text))
+      return tl::unexpected(node.text +
+                            " is a time, not an event; write `at` for a fault's start, and `for` for its length");
     const std::string near = document::closest(node.text, names);
     return tl::unexpected(fmt::format("there is no event {}; {}`chamber list events` shows all",
                                       document::quote(node.text),
