@@ -23,6 +23,7 @@
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/words/cell_stack.h"
+#include "scenarios/words/warnings.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -49,11 +50,17 @@ Result<language::Plan> plan_of(const RunOptions& options) {
   request.variant = options.broken ? language::Variant::kBroken : language::Variant::kHealthy;
   request.drawn_seed = draw_seed();
   if (options.seed) request.overrides.push_back(fmt::format("seed={}", *options.seed));
-  language::Plan plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
+  const language::Reader reader(language::standard_vocabulary());
+  language::Plan plan = CHAMBER_TRY(language::make_plan(request, reader));
   const std::vector<std::string> real = CHAMBER_TRY(timing_overrides(options, plan));
-  if (real.empty()) return plan;
   request.overrides.insert(request.overrides.end(), real.begin(), real.end());
-  return language::make_plan(request, language::standard_vocabulary());
+  if (!real.empty()) plan = CHAMBER_TRY(language::make_plan(request, reader));
+  // The servers of a platform or attach file have settings and versions of their own.
+  if (options.on != kLocal && options.on != kKind) return plan;
+  if (options.on == kLocal) CHAMBER_CHECK(language::require_supported_versions(plan));
+  for (const std::string& warning : CHAMBER_TRY(language::scenario_warnings(request, reader, plan)))
+    fmt::print(stderr, "warning: {}\n", warning);
+  return plan;
 }
 
 // What repeats this run, as it would be typed.

@@ -16,6 +16,8 @@
 #include "reports/run/report.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
+#include "scenarios/words/warnings.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::explore {
 namespace {
@@ -48,6 +50,12 @@ Result<Space> space_on_this_machine(const Options& options) {
       .why_impossible = [&](const language::FaultSpec& fault) { return language::unmet_requirement(fault, machine); }};
   Space space = CHAMBER_TRY(make_space(request));
   const language::Plan plan = CHAMBER_TRY(baseline_plan(space));
+  if (const std::string why = language::why_not_on(target.substrate(), plan, language::standard_vocabulary());
+      !why.empty()) {
+    return fail(ErrorKind::kHarness,
+                "not run: explore runs only on local, and this stack cannot: {}; use `chamber chaos --on kind`",
+                language::without_substrate_advice(why));
+  }
   CHAMBER_CHECK(target.require_possible(plan));
   const Stack stack = CHAMBER_TRY(language::cell_stack(plan));
   if (!options.plan_only) CHAMBER_CHECK(target.require_machine(stack, options.common.servers));

@@ -11,6 +11,7 @@
 #include "harness/session/platform/team_services.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
+#include "scenarios/words/warnings.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -81,6 +82,8 @@ Result<void> Target::require_platform() const {
 Result<void> Target::require_possible(const language::Plan& plan) const {
   if (is_attached_) return require_allowed(*CHAMBER_TRY(attached()), plan, PlanTimes::kAsWritten);
   std::string why_not = language::why_not_on(*substrate_, plan, language::standard_vocabulary());
+  if (const std::string nowhere = why_not.empty() ? "" : language::why_nowhere(plan); !nowhere.empty())
+    return fail(ErrorKind::kHarness, "not run: {}: {}", *plan.name, nowhere);
   if (why_not.empty()) why_not = CHAMBER_TRY(why_machine_cannot_run(plan, machine()));
   if (why_not.empty()) why_not = CHAMBER_TRY(why_not_on_platform(plan));
   if (why_not.empty()) return {};

@@ -9,6 +9,7 @@
 #include "scenarios/language/plan.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/words/cell_stack.h"
+#include "scenarios/words/warnings.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -17,6 +18,7 @@ namespace {
 struct CaseRun {
   language::Plan plan;
   std::string on;
+  language::PlanRequest request;
 };
 
 Result<CaseRun> run_of_case(const matrix::Case& test, const language::Catalogue& catalogue) {
@@ -28,7 +30,7 @@ Result<CaseRun> run_of_case(const matrix::Case& test, const language::Catalogue&
   }
   if (test.is_broken()) request.variant = language::Variant::kBroken;
   language::Plan plan = CHAMBER_TRY(language::make_plan(request, language::standard_vocabulary()));
-  return CaseRun{std::move(plan), std::move(on)};
+  return CaseRun{std::move(plan), std::move(on), std::move(request)};
 }
 
 Result<const Target*> target_of(const std::string& on, Targets& targets) {
@@ -63,6 +65,25 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
   CHAMBER_CHECK(admit_data(CHAMBER_TRY(language::cell_stack(asked.plan)), target, common.runs));
   CHAMBER_CHECK(target.require_possible(asked.plan));
   return target.require_machine(CHAMBER_TRY(target.stack_for(asked.plan)), common.servers);
+}
+
+Result<std::vector<std::string>> case_warnings(const matrix::Case& test, const language::Catalogue& catalogue) {
+  const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
+  if (asked.on != kLocal && asked.on != kKind) return std::vector<std::string>();
+  if (asked.on == kLocal) CHAMBER_CHECK(language::require_supported_versions(asked.plan));
+  return language::scenario_warnings(asked.request, language::Reader(language::standard_vocabulary()), asked.plan);
+}
+
+std::vector<std::string> axis_warnings(const matrix::Matrix& read) {
+  std::vector<std::string> warnings;
+  for (const auto& [name, versions] : read.axes.versions) {
+    const language::ComponentSpec* const spec = language::standard_vocabulary().component(name);
+    const auto current = std::ranges::find(versions, "current", &document::Located<std::string>::value);
+    if (spec == nullptr || spec->engines.empty() || current == versions.end()) continue;
+    if (const std::string why = language::unchanged_by_current(*spec, spec->engines.front().name); !why.empty())
+      warnings.push_back(fmt::format("{}: {}", current->source.text(), why));
+  }
+  return warnings;
 }
 
 std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,

@@ -20,6 +20,12 @@ using Targets = std::map<std::string, Target>;
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
                        Targets& targets);
 
+// The warnings that `chamber run` would print for the case. kInput for a version that no machine can run.
+[[nodiscard]] Result<std::vector<std::string>> case_warnings(const matrix::Case& test,
+                                                             const language::Catalogue& catalogue);
+// Of values that would give the same case twice.
+[[nodiscard]] std::vector<std::string> axis_warnings(const matrix::Matrix& read);
+
 // Why `chamber run` would refuse the case on this machine, in one line; nothing when it would start.
 [[nodiscard]] std::optional<std::string> why_not_here(const matrix::Case& test, const language::Catalogue& catalogue,
                                                       const CommonOptions& common, Targets& targets);
