@@ -1,8 +1,12 @@
 #include "harness/cli/arguments.h"
 
+#include <fmt/ranges.h>
+
 #include <CLI/CLI.hpp>
 
 #include "harness/base/version.h"
+#include "harness/cli/explain/schemas.h"
+#include "harness/cli/help/help.h"
 #include "harness/cli/matrix/matrix_arguments.h"
 #include "harness/process/run_folder.h"
 
@@ -297,6 +301,14 @@ void add_run_command(CLI::App& app, Arguments& a) {
   add_verbose(run, a);
 }
 
+void add_lookup_commands(CLI::App& app, Arguments& a) {
+  app.add_subcommand("explain", "Explain a setting, fault, check, gate rule, error class, exit code or case ID")
+      ->add_option("word", a.words, "The word (default: list the kinds of words)")
+      ->type_name("TERM");
+  app.add_subcommand("help", "Print the help of a command")
+      ->add_option("command", a.words, "The command, such as: matrix run");
+}
+
 void add_selftest_command(CLI::App& app, Arguments& a) {
   CLI::App* const selftest =
       app.add_subcommand("selftest", "Run deliberately broken systems and verify that the checks catch them");
@@ -353,9 +365,10 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->type_name("MATRIX");
   get->add_flag("--quick", a.servers_get.quick, "Take an older packaged build where the pinned one must be compiled");
   get->add_flag("--dry-run", a.servers_get.dry_run, "Only print the names of the servers");
-  CLI::App* const list =
-      app.add_subcommand("list", "List the scenarios, or the workloads, faults and checks that they can use");
-  list->add_option("kind", a.list.kind, "scenarios, workloads, faults, events, checks, targets, components, budgets")
+  CLI::App* const list = app.add_subcommand(
+      "list", "List the scenarios or matrices, or the workloads, faults and checks that they can use");
+  list->add_option("kind", a.list.kind,
+                   "scenarios, matrices, workloads, faults, events, checks, targets, components, budgets")
       ->type_name("KIND")
       ->capture_default_str();
   list->add_option("--component", a.list.component, "Only scenarios that load this component or inject a fault into it")
@@ -374,8 +387,7 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->type_name("WORD");
   describe
       ->add_option("--schema", a.describe.schema,
-                   "Print a JSON Schema instead: scenario, part, service, matrix, environments, gate, result, "
-                   "matrix-result, explore-result, gate-result")
+                   fmt::format("Print a JSON Schema instead: {}", fmt::join(schema_names(), ", ")))
       ->type_name("SCHEMA");
   add_init_command(app, a);
   CLI::App* const fresh = app.add_subcommand("new", "Create a scenario from an existing one");
@@ -394,6 +406,8 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->add_option("run", a.folder, "The run directory")
       ->type_name("FOLDER")
       ->required();
+  add_lookup_commands(app, a);
+  add_help(app);
 }
 
 }  // namespace chamber

@@ -8,16 +8,12 @@
 
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/servers/table.h"
-#include "fixtures/service/file/service_file.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/explain/schemas.h"
 #include "harness/cli/matrix/matrix_commands.h"
-#include "harness/explore/explore.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
-#include "matrix/environment.h"
-#include "matrix/matrix.h"
-#include "reports/gate/gate.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
@@ -26,6 +22,7 @@
 #include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
 #include "scenarios/language/times/stretch.h"
+#include "scenarios/words/warnings.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -33,28 +30,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<std::string> schema_of(const std::string& name, const language::Vocabulary& vocabulary) {
-  if (name == "scenario") return language::scenario_schema(vocabulary);
-  if (name == "part") return language::part_schema(vocabulary);
-  if (name == "service") return service::service_schema();
-  if (name == "matrix") return matrix::matrix_schema();
-  if (name == "environments") return matrix::environments_schema();
-  if (name == "gate") return gate_schema();
-  if (name == "result") return result_schema();
-  if (name == "matrix-result") return matrix::matrix_result_schema();
-  if (name == "explore-result") return explore::summary_schema();
-  if (name == "gate-result") return gate_result_schema();
-  return fail(
-      ErrorKind::kInput,
-      "there is no schema '{}'; use scenario, part, service, matrix, environments, gate, result, matrix-result, "
-      "explore-result or gate-result",
-      name);
-}
-
 Result<int> describe(const DescribeOptions& options) {
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   if (!options.schema.empty()) {
-    std::fputs(CHAMBER_TRY(schema_of(options.schema, vocabulary)).c_str(), stdout);
+    std::fputs(CHAMBER_TRY(schema_text(options.schema)).c_str(), stdout);
     return 0;
   }
   if (!options.part.empty()) {
@@ -65,10 +44,16 @@ Result<int> describe(const DescribeOptions& options) {
   language::PlanRequest request = CHAMBER_TRY(CHAMBER_TRY(language::Catalogue::open()).request(options.scenario));
   request.overrides = options.overrides;
   request.variant = options.broken ? language::Variant::kBroken : language::Variant::kHealthy;
-  const auto plan = CHAMBER_TRY(language::make_plan(request, vocabulary));
+  const language::Reader reader(vocabulary);
+  const auto plan = CHAMBER_TRY(language::make_plan(request, reader));
   if (const std::string remark = language::name_remark(plan); !remark.empty()) {
     std::fputs(fmt::format("{}\n", remark).c_str(), stderr);
   }
+  std::vector<std::string> warnings = CHAMBER_TRY(language::scenario_warnings(request, reader, plan));
+  if (const auto supported = language::require_supported_versions(plan); !supported)
+    warnings.push_back(supported.error().message());
+  if (const std::string why = language::why_nowhere(plan); !why.empty()) warnings.push_back(plan.file + ": " + why);
+  for (const std::string& warning : warnings) fmt::print(stderr, "warning: {}\n", warning);
   if (plan.stretch) std::fputs((language::stretch_note(plan) + "\n").c_str(), stderr);
   if (options.common.json) {
     std::puts(language::to_json(plan).dump(2).c_str());

@@ -8,9 +8,14 @@
 #include <set>
 
 #include "harness/cell/target_list.h"
+#include "harness/cli/matrix/matrix_files.h"
+#include "harness/document/parse.h"
+#include "matrix/matrix.h"
+#include "reports/format/escape.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/explain.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/project.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/words.h"
 
@@ -30,6 +35,22 @@ Result<int> list_words(const CommonOptions& options, const std::string& kind) {
     std::fputs(fmt::format("{:32} {}{}\n", word.name, word.doc, parameters).c_str(), stdout);
   }
   if (options.json) std::puts(all.dump(2).c_str());
+  return 0;
+}
+
+Result<int> list_matrices(const CommonOptions& options) {
+  CHAMBER_TRY(language::own_project());
+  json all = json::array();
+  for (const auto& [name, file] : matrix_files()) {
+    const auto read = [&file = file]() -> Result<matrix::Matrix> {
+      return matrix::read_matrix(CHAMBER_TRY(document::read_text(file)), file.string());
+    }();
+    const std::string about = read ? *read->about : "";
+    const std::string mistake = read ? "" : read.error().message();
+    all.push_back({{"name", name}, {"about", about}, {"mistake", mistake}, {"file", file.string()}});
+    if (!options.json) fmt::print("{:20} {}\n", escape_terminal(name), escape_terminal(about + mistake));
+  }
+  if (options.json) std::puts(all.dump(2, ' ', false, json::error_handler_t::replace).c_str());
   return 0;
 }
 
@@ -130,7 +151,7 @@ Result<int> list(const CommonOptions& common, const ListOptions& options) {
   if (!options.component.empty() || !options.fault.empty() || !options.substrate.empty())
     return fail(ErrorKind::kInput, "--component, --fault and --on filter scenarios; remove them to list {}",
                 options.kind);
-  return list_words(common, options.kind);
+  return options.kind == "matrices" ? list_matrices(common) : list_words(common, options.kind);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/base/utf8.h"
+#include "harness/cli/help/command_help.h"
 
 namespace chamber {
 namespace {
@@ -14,15 +15,6 @@ namespace {
 struct Term {
   std::string_view term;
   std::string_view about;
-};
-
-constexpr std::array kExitCodes{
-    Term{"0", "Pass."},
-    Term{"1", "Fail: a guarantee was violated."},
-    Term{"2", "Wrong usage or input."},
-    Term{"3", "The harness or its machine failed."},
-    Term{"4", "Inconclusive, which is never a pass."},
-    Term{"130", "Interrupted."},
 };
 
 constexpr std::array kVariables{
@@ -182,7 +174,9 @@ std::string manual_page(const CLI::App& app, std::string_view version) {
   out += fmt::format(".SH SYNOPSIS\n{} {} [{} ...]\n", bold(name), italic("command"), italic("option"));
   out += ".SH OPTIONS\nBefore or after any command:\n" + options_of(app);
   out += ".SH COMMANDS\n" + commands_below(app);
-  return out + section("EXIT STATUS", kExitCodes) + section("ENVIRONMENT", kVariables);
+  out += ".SH EXIT STATUS\n";
+  for (const ExitCode& one : general_exit_codes()) out += item(bold(one.code), one.meaning);
+  return out + section("ENVIRONMENT", kVariables);
 }
 
 }  // namespace chamber

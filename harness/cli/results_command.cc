@@ -72,7 +72,12 @@ Result<Answer> answer_to(const Store& store, const ResultsOptions& options, cons
     return place < options.words.size() ? options.words[place] : std::string();
   };
   if (question == "list") return store.list(options.filter, options.last);
-  if (question == "show") return store.show(word(0));
+  if (std::error_code unreadable; question == "show") {
+    // Runs are stored with the whole path of their directory.
+    const std::filesystem::path file = std::filesystem::absolute(word(0), unreadable) / "result.json";
+    const bool is_run = std::filesystem::exists(file, unreadable);
+    return store.show(is_run ? file.lexically_normal().parent_path().string() : word(0));
+  }
   if (question == "compare") return store.compare(word(0), word(1), options.filter);
   if (question == "flakes") return store.flakes(options.filter);
   if (question == "slowest") return store.slowest(options.filter);

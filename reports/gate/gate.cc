@@ -159,6 +159,7 @@ class Judge {
     if (cases.empty() && rule.cases) finding.evidence += " that matches " + *rule.cases;
     rule_notes_.insert(rule_notes_.end(), finding.notes.begin(), finding.notes.end());
     RuleResult result = result_of(rule.title(), kind->says(rule), finding);
+    result.kind = kind->name;
     const auto holds_for = [&](const gate::Cases& rest) {
       return !rest.empty() && kind->look(rule, rest, around_).holds;
     };
@@ -173,6 +174,7 @@ class Judge {
     RuleResult result =
         result_of(std::string(kKnownDefectsRule),
                   "No case failed with a known defect, unless a waiver of known_defects names it", finding);
+    result.kind = kKnownDefectsRule;
     waive([&](const gate::Cases& rest) { return gate::known_defects({}, rest, around_).holds; }, cases_, finding,
           result);
     return result;

@@ -83,6 +83,7 @@ struct RuleResult {
   std::vector<std::string> offenders = {};  // "production.minimal…: 99.2 % of vault.register"; empty when it passed
   std::vector<std::string> waivers = {};    // that were used, in words
   std::vector<std::string> undecided = {};  // comparisons that neither break the rule nor confirm it
+  std::string kind = {};                    // what `rule` says in the gate's file
 };
 
 struct GateResult {

@@ -30,6 +30,7 @@ TEST(UndecidedRegression, BlocksWhenItIsLargeAndSaysHowManyRunsAreMissing) {
   EXPECT_THAT(
       render_gate_text(verdict),
       testing::ContainsRegex("undecided, but too large.*worst runs moved by .57.9 s.*add about [0-9]+ more runs"));
+  EXPECT_THAT(render_gate_text(verdict), testing::HasSubstr("chamber explain no_regression\n"));
 }
 
 // Each of these scenarios has seven runs on each side, and a p99 that the function gives.

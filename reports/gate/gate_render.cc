@@ -80,6 +80,8 @@ std::string render_gate_text(const GateResult& result) {
                        escape_terminal(rule.evidence));
     out += lines_of(rule.offenders, kBullet, escape_terminal);
     out += lines_of(rule.undecided, "         ? undecided: ", escape_terminal);
+    if (rule.verdict == RuleVerdict::kFail && !rule.kind.empty())
+      out += fmt::format("         What it requires: chamber explain {}\n", rule.kind);
   }
   if (!result.not_required.empty()) {
     out += fmt::format("  ! {}\n", not_required_text(result)) + lines_of(result.not_required, kBullet, escape_terminal);

@@ -96,6 +96,9 @@ TEST(Table, AVerdictAloneHasAllItsEvidence) {
   const Verdict verdict = Verdict::of({result});
   EXPECT_THAT(verdict_lines(verdict, {.evidence_lines = SIZE_MAX}), HasSubstr("the last line"));
   EXPECT_THAT(verdict_lines(verdict), AllOf(Not(HasSubstr("the last line")), HasSubstr("and 15 more")));
+  CheckResult missed;
+  missed.check = "outage vault.register writes";
+  EXPECT_THAT(verdict_lines(Verdict::of({missed})), HasSubstr("chamber explain outage\n"));
 }
 
 TEST(Table, CountsTheFindingsThatTheCheckLeftOutToo) {

@@ -84,6 +84,8 @@ std::string check_lines(const Writer& writer, const CheckResult& result) {
   if (result.judgement == Judgement::kPass) return out;
   for (const std::string& line : shortened_evidence(result.evidence, writer.evidence_lines()))
     out += writer.wrapped("– " + line, kIndent);
+  if (const std::string_view kind = CheckName(result.check).kind->name; !kind.empty())
+    out += writer.wrapped(fmt::format("What it checks: chamber explain {}", kind), kIndent);
   return out;
 }
 

@@ -1,7 +1,9 @@
 // The error classes that the check `errors` can name.
 #pragma once
 
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/language/vocabulary.h"
@@ -14,6 +16,14 @@ inline constexpr const char* kAnySqlstate = "sqlstate XXXXX";  // PostgreSQL's f
 inline constexpr const char* kAnyS3Code = "an S3 error code";  // a word that begins with a capital: SlowDownWrite
 
 [[nodiscard]] bool is_error_class(const WorkloadSpec& workload, const std::string& name);
+
+struct ErrorClassMeaning {
+  std::string_view name;
+  std::string_view doc;
+};
+[[nodiscard]] std::span<const ErrorClassMeaning> error_class_meanings();
+// Also for a member of a family, such as "status 503". Null for an unknown class.
+[[nodiscard]] const ErrorClassMeaning* meaning_of_error_class(const std::string& name);
 
 // The parts of a text between its commas, without the blanks around them.
 [[nodiscard]] std::vector<std::string> comma_separated(const std::string& text);

@@ -203,9 +203,10 @@ Result<std::vector<Word>> words_of(const Vocabulary& vocabulary, std::string_vie
     if (!vocabulary.events_problem.empty()) return fail(ErrorKind::kInput, "{}", vocabulary.events_problem);
     return words_without(vocabulary.events);
   }
-  return fail(
-      ErrorKind::kInput,
-      "there is no list of {}; use scenarios, workloads, faults, events, checks, targets, components or budgets", kind);
+  return fail(ErrorKind::kInput,
+              "there is no list of {}; use scenarios, matrices, workloads, faults, events, checks, targets, components "
+              "or budgets",
+              kind);
 }
 
 std::string markdown_table(const std::vector<Plan>& plans, const Vocabulary& vocabulary) {

@@ -46,7 +46,7 @@ TEST(Explain, EveryWordStandsInTheListOfItsKind) {
   EXPECT_EQ(listed, vocabulary.workloads.size() + vocabulary.faults.size() + vocabulary.checks.size() +
                         vocabulary.components.size() + vocabulary.targets.size() + vocabulary.budgets.size() +
                         vocabulary.events.size());
-  EXPECT_THAT(words_of(vocabulary, "workload").error().message(), HasSubstr("use scenarios, workloads"));
+  EXPECT_THAT(words_of(vocabulary, "workload").error().message(), HasSubstr("use scenarios, matrices, workloads"));
 }
 
 }  // namespace

@@ -19,6 +19,9 @@
 #include "harness/cell/component.h"
 #include "harness/cell/substrates.h"
 #include "harness/check/judge.h"
+#include "harness/cli/explain/explain_command.h"
+#include "harness/cli/explain/schemas.h"
+#include "harness/cli/matrix/matrix_files.h"
 #include "harness/cli/selftest/selftest_catalogue.h"
 #include "harness/document/yaml_name.h"
 #include "harness/process/run_folder.h"
@@ -86,13 +89,9 @@ Names bases(const NamesRequest&) {
 }
 
 Names matrices(const NamesRequest&) {
-  std::set<std::string> names;
-  for (const fs::path& folder : both("matrix")) {
-    for (const fs::path& file : children(folder)) {
-      if (document::is_yaml_name(file) && file.stem() != "environments") names.insert(file.stem());
-    }
-  }
-  return {names.begin(), names.end()};
+  Names names;
+  for (const auto& [name, file] : matrix_files()) names.push_back(name);
+  return names;
 }
 
 // The names of the run directories that have this file, in order. There may be thousands, and std::filesystem would
@@ -214,9 +213,10 @@ const std::map<std::string_view, Lister>& listers() {
        always({"read-uncommitted", "read-committed", "repeatable-read", "serializable", "strict-serializable"})},
       {"FORMAT", always({"jsonl", "edn", "binary"})},
       {"LAYOUT", always({"table", "json", "github", "gitlab"})},
-      {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets", "events"})},
-      {"SCHEMA", always({"scenario", "part", "service", "matrix", "environments", "gate", "result", "matrix-result",
-                         "explore-result", "gate-result"})},
+      {"KIND", always({"scenarios", "workloads", "faults", "checks", "targets", "components", "budgets", "events",
+                       "matrices"})},
+      {"SCHEMA", always(schema_names())},
+      {"TERM", [](const NamesRequest&) { return explained_words(); }},
       {"CI", always({"github", "gitlab"})},
   };
   return kListers;

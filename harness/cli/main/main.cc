@@ -18,6 +18,8 @@
 #include "harness/base/version.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/completion/complete.h"
+#include "harness/cli/explain/explain_command.h"
+#include "harness/cli/help/help.h"
 #include "harness/cli/manual.h"
 #include "harness/cli/unused_files.h"
 #include "harness/document/yaml_name.h"
@@ -86,8 +88,8 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
 
 // The other commands must work while a service's file has a mistake: they clean up, or read what is stored.
 bool reads_services(const std::string& command) {
-  const std::array commands{"run",     "chaos", "up",       "matrix", "selftest", "render",  "doctor",
-                            "servers", "list",  "describe", "new",    "change",   "measure", "explore"};
+  const std::array commands{"run",  "chaos",    "up",  "matrix", "selftest", "render",  "doctor", "servers",
+                            "list", "describe", "new", "change", "measure",  "explore", "explain"};
   return std::ranges::find(commands, command) != commands.end();
 }
 
@@ -95,6 +97,21 @@ chamber::Result<void> warn_of_unused_files(const std::vector<std::string>& words
   for (const std::string& warning : CHAMBER_TRY(chamber::unused_files(chamber::project_folder(), words)))
     fmt::print(stderr, "warning: {}\n", warning);
   return {};
+}
+
+int print_help(const CLI::App& app, const std::vector<std::string>& words) {
+  const chamber::Result<std::string> text = chamber::help_of(app, words);
+  if (!text) return chamber::report_error(text.error());
+  std::fputs(text->c_str(), stdout);
+  return 0;
+}
+
+int report_usage(const CLI::App& app, const CLI::ParseError& problem) {
+  const auto code = static_cast<CLI::ExitCodes>(problem.get_exit_code());
+  const bool is_about_word = code == CLI::ExitCodes::RequiredError || code == CLI::ExitCodes::ExtrasError;
+  const std::string advice = is_about_word ? chamber::usage_advice(app) : "";
+  if (!advice.empty()) return chamber::report_error({chamber::ErrorKind::kInput, advice});
+  return app.exit(problem) == 0 ? 0 : 2;
 }
 
 int dispatch(const CLI::App& app, Arguments& a) {
@@ -162,6 +179,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     a.describe.common = a.common;
     return describe_command(a.describe);
   }
+  if (name == "explain") return explain_command(a.common, a.words);
   if (name == "init") return init_command(a.init);
   if (name == "new") return chamber::new_command(a.name, a.from);
   if (name == "check") return check(app, a);
@@ -195,8 +213,10 @@ int main(int argc, char** argv) {
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
-    return app.exit(problem) == 0 ? 0 : 2;
+    return report_usage(app, problem);
   }
+  if (app.got_subcommand("help")) return print_help(app, arguments.words);
+  for (const std::string& warning : chamber::usage_warnings(app)) fmt::print(stderr, "warning: {}\n", warning);
   for (const std::string& given : arguments.servers) {
     if (const auto added = chamber::servers::add_given(given, arguments.common.servers); !added) {
       return chamber::report_error(added.error());

@@ -12,6 +12,7 @@
 #include "fixtures/servers/surroundings.h"
 #include "harness/base/home.h"
 #include "harness/base/whole_file.h"
+#include "harness/cli/matrix/matrix_files.h"
 #include "harness/cli/matrix/matrix_needs.h"
 #include "harness/cli/matrix/matrix_view.h"
 #include "harness/cli/results_command.h"
@@ -58,19 +59,6 @@ Result<fs::path> matrix_file(const std::string& name) {
   return language::own_or_ours("matrix" / fs::path(name + ".yaml"), "matrix" / fs::path(name + ".yaml"));
 }
 
-Result<matrix::Environments> environments_in(const fs::path& file) {
-  return matrix::read_environments(CHAMBER_TRY(document::read_text(file)), file.string());
-}
-
-Result<matrix::Environments> all_environments() {
-  matrix::Environments environments = CHAMBER_TRY(environments_in(home_folder() / "matrix/environments.yaml"));
-  const fs::path project = CHAMBER_TRY(language::own_project());
-  if (const auto own = project.empty() ? std::nullopt : document::find_yaml(project / "matrix/environments")) {
-    put_over(environments, CHAMBER_TRY(environments_in(*own)));
-  }
-  return environments;
-}
-
 Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
   const fs::path file = CHAMBER_TRY(matrix_file(options.matrix));
   const std::string text = CHAMBER_TRY(document::read_text(file, kPlanLimits));
@@ -79,6 +67,7 @@ Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const auto read = CHAMBER_TRY(matrix::read_matrix(text, file.string()));
+  for (const std::string& warning : axis_warnings(read)) fmt::print(stderr, "warning: {}\n", warning);
   Targets targets;
   const auto why_not = [&](const std::string& platform, const language::Plan& scenario) {
     return why_not_on_platform(platform, scenario, targets);
@@ -257,6 +246,26 @@ Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {
   return result.exit_code();
 }
 
+// A plan is also made for other machines, so what only this one lacks is a warning with --plan-only.
+Result<void> check_measurement(const matrix::Plan& made, const MatrixOptions& options,
+                               const language::Catalogue& catalogue) {
+  if (options.jobs != "auto") CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  std::set<std::string> warnings;
+  Targets targets;
+  for (const matrix::Case& test : made.cases) {
+    if (test.round != 1) continue;
+    for (std::string& warning : CHAMBER_TRY(case_warnings(test, catalogue))) warnings.insert(std::move(warning));
+    if (!options.runner.empty()) continue;
+    if (!options.plan_only) {
+      CHAMBER_CHECK(can_carry(test, catalogue, options.common, targets));
+    } else if (const auto why = why_not_here(test, catalogue, options.common, targets)) {
+      warnings.insert("this machine would refuse to run it: " + *why);
+    }
+  }
+  for (const std::string& warning : warnings) fmt::print(stderr, "warning: {}\n", escape_terminal(warning));
+  return {};
+}
+
 Result<int> run_measurement(const MatrixOptions& options) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const matrix::Plan made =
@@ -268,13 +277,10 @@ Result<int> run_measurement(const MatrixOptions& options) {
     return fail(ErrorKind::kInput, "--shard is {}, but each shard runs whole rounds; use at most {} shards",
                 options.shard, options.measure.times);
   }
+  CHAMBER_CHECK(check_measurement(made, options, catalogue));
   if (options.plan_only) {
     fmt::print("{}", options.common.json ? matrix::to_json(made).dump(2) + "\n" : matrix::plan_table(made));
     return 0;
-  }
-  Targets targets;
-  for (const matrix::Case& test : made.cases) {
-    if (test.round == 1 && options.runner.empty()) CHAMBER_CHECK(can_carry(test, catalogue, options.common, targets));
   }
   const std::vector<std::size_t> mine = matrix::shard_cases(made, shard.shard, shard.of);
   double expected_s = 0;
