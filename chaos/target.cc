@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/cell/operator_node.h"
 #include "harness/cell/target_list.h"
 
 namespace chamber {
@@ -35,6 +36,7 @@ Result<std::vector<std::string>> resolve_one(std::string_view target, const std:
     if (node.name == target) return std::vector<std::string>{node.name};
   }
   if (target == "clients") return std::vector<std::string>{"harness"};
+  if (target == kOperator) return std::vector<std::string>{kOperatorNode};
   if (target == kKubernetesApi) return std::vector<std::string>{kKubernetesApi};
   const auto dot = target.find('.');
   if (dot == std::string_view::npos) return fail(ErrorKind::kInput, "the cell has no node '{}'", target);

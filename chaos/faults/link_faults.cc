@@ -6,6 +6,7 @@
 
 #include "chaos/faults/api_faults.h"
 #include "harness/base/eventually.h"
+#include "harness/cell/operator_node.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/language/network/fault_port.h"
 
@@ -288,6 +289,7 @@ MadeAction on_links(ActionRequest full, Platform& platform) {
   bool with_api_server = false;
   if (full.others.empty()) {
     for (const NodeSpec& spec : substrate.nodes()) {
+      if (spec.name == kOperatorNode) continue;  // an operator can still act, unless `to` names it
       if (!contains(full.targets, spec.name)) {
         full.others.push_back(spec.name);
       } else if (spec.api_uses.contains(ApiUse::kKeepsState)) {

@@ -100,7 +100,8 @@ struct NodeSpec {
   std::set<ApiUse> api_uses = {};
   std::optional<FoundPod> found = {};  // nothing of such a node is made, and its files are only read
   std::vector<Flow> flows = {};
-  // Directories of this machine that the node sees read-only, at the same paths (Capability::kHostPrograms).
+  // Directories of this machine that the node sees read-only, at the same paths (Capability::kHostPrograms). For a
+  // pod they are those of its Kubernetes node.
   std::vector<std::string> host_directories = {};
   // Connections to its own 127.0.0.1 that lead to another component, at the same port number.
   std::vector<Flow> loopback_forwards = {};

@@ -65,15 +65,18 @@ std::vector<ServerNeed> Stack::servers() const {
 json to_json(const Stack& stack) {
   json instances = json::object();
   for (const auto& [name, instance] : stack.instances) instances[name] = instance_json(instance);
-  return {{"profile", stack.profile},
-          {"instances", instances},
-          {"versions", json::object_t(stack.versions.begin(), stack.versions.end())},
-          {"kubernetes_nodes", stack.kubernetes_nodes},
-          {"kubernetes_zones", stack.kubernetes_zones},
-          {"loses_power", stack.loses_power},
-          {"limits_memory", stack.limits_memory},
-          {"upgrades", stack.upgrades},
-          {"broken", json::object_t(stack.broken.begin(), stack.broken.end())}};
+  json whole{{"profile", stack.profile},
+             {"instances", instances},
+             {"versions", json::object_t(stack.versions.begin(), stack.versions.end())},
+             {"kubernetes_nodes", stack.kubernetes_nodes},
+             {"kubernetes_zones", stack.kubernetes_zones},
+             {"loses_power", stack.loses_power},
+             {"limits_memory", stack.limits_memory},
+             {"upgrades", stack.upgrades},
+             {"broken", json::object_t(stack.broken.begin(), stack.broken.end())}};
+  if (const auto& node = stack.operator_node)
+    whole["operator"] = {{"servers", node->servers}, {"project", node->project}};
+  return whole;
 }
 
 Result<Stack> stack_from_json(const json& text) {
@@ -90,6 +93,8 @@ Result<Stack> stack_from_json(const json& text) {
     text.at("limits_memory").get_to(stack.limits_memory);
     text.at("upgrades").get_to(stack.upgrades);
     for (const auto& [component, how] : text.at("broken").items()) stack.broken[component] = how.get<std::string>();
+    if (text.contains("operator"))
+      stack.operator_node = OperatorNeed{text.at("operator").at("servers"), text.at("operator").at("project")};
     return stack;
   } catch (const json::exception& problem) {
     return fail(ErrorKind::kInput, "this is not a stack: {}", problem.what());

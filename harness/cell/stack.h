@@ -33,6 +33,12 @@ struct Instance {
   std::optional<Declaration> declaration = {};  // of a team's own service
 };
 
+// What the node that runs a scenario's own commands is made of: operator_node.h.
+struct OperatorNeed {
+  std::vector<std::string> servers;  // that have the programs for the stack's components
+  std::string project;               // the directory that contains .chamber; empty: there is none
+};
+
 struct Stack {
   std::string profile = "custom";  // or "production", "minimal"
   std::map<std::string, Instance, std::less<>> instances = {};
@@ -56,6 +62,8 @@ struct Stack {
 
   // Components that break their promises on purpose, and how: names of fixtures/broken/breakages.h.
   std::map<std::string, std::string, std::less<>> broken = {};
+
+  std::optional<OperatorNeed> operator_node = {};
 
   [[nodiscard]] bool is_broken(std::string_view component, std::string_view how) const {
     const auto found = broken.find(component);

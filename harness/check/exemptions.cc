@@ -20,8 +20,12 @@ std::vector<Window> disturbing_faults(const History& history) {
 }
 
 std::vector<Window> disturbed_periods(const History& history, Duration margin) {
+  return disturbed_periods(history, disturbing_faults(history), margin);
+}
+
+std::vector<Window> disturbed_periods(const History& history, std::vector<Window> faults, Duration margin) {
   constexpr Duration kPollingLag = std::chrono::seconds(3);  // clients can reach a new leader before it is recorded
-  std::vector<Window> all = disturbing_faults(history);
+  std::vector<Window> all = std::move(faults);
   if (all.empty()) return all;
   const Instant first_fault = all.front().from;
   std::map<std::string_view, const Event*> last_change;

@@ -18,6 +18,9 @@ inline constexpr std::string_view kOnlyObserves = "only observes";
 
 // The disturbing faults and the failovers after them, each with `margin` added at its end. Sorted, without overlaps.
 [[nodiscard]] std::vector<Window> disturbed_periods(const History& history, Duration margin);
+// The same for only these faults, which are sorted.
+[[nodiscard]] std::vector<Window> disturbed_periods(const History& history, std::vector<Window> faults,
+                                                    Duration margin);
 
 // A time limit that begins at `from` starts anew at the end of each period that it reaches. `periods` is sorted.
 [[nodiscard]] Instant limit_counts_from(const std::vector<Window>& periods, Instant from, Duration limit);

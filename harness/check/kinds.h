@@ -35,6 +35,8 @@ struct CheckKind {
     kUsesProbeReads = 1U << 7U,  // it also judges the reads on new connections
     kJudgesPrefix = 1U << 8U,    // it can judge the beginning of a history; the others wait for something
     kNotInHistory = 1U << 9U,    // it cannot be repeated from the history
+    kNeedsLogin = 1U << 10U,     // it asks the servers with chamber's own administrator login
+    kRunsCommands = 1U << 11U,   // it judges a scenario's own commands, which have the logins to all servers
   };
 
   std::string_view name;

@@ -34,6 +34,7 @@ void add_cell_commands(CLI::App& app, Arguments& a) {
   up->add_option("--out", a.up.out, "The cell's directory (default: a new one under --runs)")
       ->type_name("FOLDER")
       ->excludes("--in");
+  up->add_flag("--operator", a.up.has_operator, "Add the node that runs commands, for `chamber exec operator`");
   up->add_flag("--attached", a.up.attached,
                "Stay in the foreground, and stop the cell on Ctrl-C or when this process ends")
       ->excludes("--in");
@@ -49,7 +50,7 @@ void add_cell_commands(CLI::App& app, Arguments& a) {
       ->add_option("cell", a.cell, "The cell (default: the only running one)")
       ->type_name("CELL");
   CLI::App* const exec = app.add_subcommand("exec", "Run a program on a node of a cell");
-  exec->add_option("node", a.node, "The node, such as vault-0")->type_name("NODE")->required();
+  exec->add_option("node", a.node, "The node, such as vault-0, or operator")->type_name("NODE")->required();
   exec->add_option("program", a.words, "The program and its arguments")->required();
   exec->add_option("--in", a.cell, "The cell (default: the only running one)")->type_name("CELL");
   exec->positionals_at_end();

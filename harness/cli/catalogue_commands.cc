@@ -21,6 +21,7 @@
 #include "scenarios/language/name_remark.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/words/warnings.h"
 #include "scenarios/words/words.h"
@@ -55,12 +56,18 @@ Result<int> describe(const DescribeOptions& options) {
   if (const std::string why = language::why_nowhere(plan); !why.empty()) warnings.push_back(plan.file + ": " + why);
   for (const std::string& warning : warnings) fmt::print(stderr, "warning: {}\n", warning);
   if (plan.stretch) std::fputs((language::stretch_note(plan) + "\n").c_str(), stderr);
+  std::fputs(language::commands_text(plan).c_str(), options.common.json ? stderr : stdout);
   if (options.common.json) {
     std::puts(language::to_json(plan).dump(2).c_str());
     return 0;
   }
   for (const language::Setting& setting : language::settings_of(plan)) {
-    std::fputs(fmt::format("{:44} {:28} {}\n", setting.path, setting.value, setting.source.text()).c_str(), stdout);
+    // Only a command can have several lines, and those are printed above.
+    const bool has_lines = language::has_commands(plan) && setting.value.find('\n') != std::string::npos;
+    std::fputs(fmt::format("{:44} {:28} {}\n", setting.path,
+                           has_lines ? language::start_of_command(setting.value) : setting.value, setting.source.text())
+                   .c_str(),
+               stdout);
   }
   return 0;
 }

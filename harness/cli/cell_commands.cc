@@ -72,12 +72,14 @@ Result<int> up(const UpOptions& options) {
   CHAMBER_CHECK(check_phase(options.until));
   Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
   if (!options.in.empty()) {
+    if (options.has_operator) return fail(ErrorKind::kInput, "--operator is for a new cell; leave out --in");
     const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
     CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
     const json result = CHAMBER_TRY(bring_up(connection, options, stored_timeouts(cell).start, progress));
     say_up(options, options.in, result.at("bring_up"), progress);
   } else {
-    const Stack stack = CHAMBER_TRY(stack_to_bring_up(options));
+    Stack stack = CHAMBER_TRY(stack_to_bring_up(options));
+    if (options.has_operator) language::add_operator_node(stack);
     const CellTimeouts timeouts = CHAMBER_TRY(timeouts_named(options.stack, options.overrides));
     const StartCell request{.folder = options.out.empty() ? new_run_path(options.common.runs, "cell") : options.out,
                             .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),

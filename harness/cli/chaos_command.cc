@@ -30,6 +30,7 @@
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/plan.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/runner/chaos_plan.h"
 #include "scenarios/words/words.h"
@@ -297,6 +298,7 @@ Result<int> replay(const ReplayOptions& options) {
   }
   const auto plan = CHAMBER_TRY(language::load_plan(file));
   CHAMBER_CHECK(use_services_of(plan.stack));
+  std::fputs(language::commands_text(plan).c_str(), stderr);
   Progress progress(style_of(options.common), options.common.verbose);
   const PlanRun run{.common = options.common,
                     .plan = plan,

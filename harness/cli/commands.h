@@ -60,6 +60,7 @@ struct UpOptions {
   std::vector<std::string> overrides = {};  // of the stack: "stack.vault.nodes=5"
   std::filesystem::path out = {};           // the cell's folder; empty: a new one below the runs
   bool attached = false;                    // the cell ends with this process
+  bool has_operator = false;                // also if the stack is not that of a scenario with commands
 };
 int up_command(const UpOptions& options);
 int down_command(const CommonOptions& options, const std::vector<std::string>& cells);

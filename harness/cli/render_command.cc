@@ -20,7 +20,8 @@ using nlohmann::json;
 
 constexpr const char* kCell = "rendered";
 
-Result<std::vector<json>> objects_of(const Stack& stack) {
+Result<std::vector<json>> objects_of(Stack stack) {
+  stack.operator_node.reset();  // it belongs to a run, which makes its image
   const auto surroundings = servers::Surroundings::of_process();
   const auto images = CHAMBER_TRY(kind::ImageCatalogue::load(surroundings.cache));
   CHAMBER_CHECK(require_images(settled(definitions(), stack, true), images));

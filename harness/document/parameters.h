@@ -49,6 +49,8 @@ enum class ParameterType {
   kMap,         // std::string: a map of any depth, as JSON text
   kBudget,      // Budget: a duration or the name of a budget
   kPort,        // std::string: the number or the name of a port
+  kCommand,     // std::string: a text for sh, also where a list of arguments was written
+  kOutput,      // std::string: what a command prints, which may be nothing
 };
 
 inline constexpr std::size_t kMostMapBytes = 64 << 10;  // of a kMap as JSON text

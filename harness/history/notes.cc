@@ -23,9 +23,9 @@ std::pair<std::string, std::string> split_note_at(const std::string& text, std::
 }  // namespace
 
 bool is_on_timeline(const Event& note) {
-  constexpr std::array kData{kAlertsSeen,      kComponentOfLoad, kCrashNote,        kCrashWatchNote,
-                             kDiskUseNote,     kFaultNote,       kFirstFailureNote, kHealthyNode,
-                             kLoggedEventNote, kLogPositionNote, kReplicasNote,     kTestRoundNote};
+  constexpr std::array kData{kAlertsSeen,   kComponentOfLoad,  kCrashNote,   kCrashWatchNote,  kDiskUseNote,
+                             kFaultNote,    kFirstFailureNote, kHealthyNode, kLoggedEventNote, kLogPositionNote,
+                             kReplicasNote, kTestRoundNote,    kStepNote};
   return std::ranges::none_of(kData, [&](std::string_view subject) { return note.subject.starts_with(subject); });
 }
 

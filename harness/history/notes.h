@@ -24,6 +24,7 @@ inline constexpr std::string_view kHealthyNode = "healthy node ";               
 inline constexpr std::string_view kLoggedEventNote = "logged ";                      // an event; detail: the node
 inline constexpr std::string_view kLogPositionNote = "log position of ";             // a component and its node
 inline constexpr std::string_view kReplicasNote = "replicas agree";                  // and a component or workload
+inline constexpr std::string_view kStepNote = "step record";                         // detail: StepNote
 inline constexpr std::string_view kTestRoundNote = "test round ";                    // a test; detail: TestRound
 
 [[nodiscard]] bool is_on_timeline(const Event& note);

@@ -18,7 +18,8 @@ Result<int> run_attached(SpawnOptions options, const std::array<int, 3>& streams
     if (status) return status->shell_code();
     if (status.error().kind() != ErrorKind::kTimeout) return tl::unexpected(status.error());
     pollfd output{streams[1], 0, 0};
-    const bool hung_up = poll(&output, 1, 0) > 0 && (output.revents & POLLHUP) != 0;
+    // A pipe without a reader reports an error.
+    const bool hung_up = poll(&output, 1, 0) > 0 && (output.revents & (POLLHUP | POLLERR)) != 0;
     // It leads a session of its own, so its ID is also that of its group.
     if (hung_up && kill(-process.pid(), SIGKILL) != 0 && errno != ESRCH)
       return fail_errno(errno, "killing {}", options.arguments.front());

@@ -161,6 +161,8 @@ Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, 
   CHAMBER_CHECK(require_machine(stack, given));
   StartCell with_servers = request;
   with_servers.given_servers = given;
+  if (stack.operator_node && !stack.operator_node->project.empty())
+    with_servers.keep_visible.emplace_back(stack.operator_node->project);
   return driver_->start(with_servers, to_supply(stack), platform_, on_event);
 }
 

@@ -6,11 +6,9 @@
 #include <vector>
 
 #include "harness/session/options.h"
+#include "scenarios/language/steps/shell_word.h"
 
 namespace chamber {
-
-// A word that a shell reads back as it is: quoted where it has to be.
-[[nodiscard]] std::string shell_word(std::string_view text);
 
 // " --set load[0].rate=1/s" for each, as words.
 [[nodiscard]] std::string set_arguments(const std::vector<std::string>& overrides);

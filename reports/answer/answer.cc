@@ -5,6 +5,7 @@
 #include "reports/answer/data_loss.h"
 #include "reports/answer/diagnosis.h"
 #include "reports/answer/observations.h"
+#include "reports/answer/steps.h"
 #include "reports/answer/symptoms.h"
 #include "reports/answer/zones.h"
 #include "reports/evidence/run_notes.h"
@@ -120,6 +121,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Zones", zone_sentences(report.record));
   add("Coverage", report.risks);
   add("Downtime", downtime_sentences(report));
+  add("Steps", step_sentences(report.timeline, report.commands.steps));
   add("Data", data_sentences(report.verdict));
   add("Errors", error_sentences(report));
   add("Also failed", further_failures(report.verdict));

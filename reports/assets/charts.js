@@ -314,3 +314,27 @@ function drawLag(panel) {
   });
   cursorLine(panel, bottom);
 }
+
+// ---- The numbers that a `command` check printed
+
+function drawNumbers(panel) {
+  const { at, value } = panel.numbers;
+  panel.svg.replaceChildren();
+  panel.top = 6;
+  const bottom = panel.height - 22;
+  const shown = [...at.keys()].filter((index) => visible(at[index], at[index]));
+  const known = shown.map((index) => value[index] ?? 0);
+  const least = Math.min(0, ...known);
+  const span = (Math.max(0, ...known) - least || 1) * 1.06;
+  const y = (number) => bottom - ((number - least) / span) * (bottom - panel.top);
+  const short = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
+  bands(panel, bottom);
+  for (const tick of Number.isFinite(span) ? ticks(least, least + span, niceStep(span, 4)) : []) {
+    panel.svg.append(shape("line", { class: "grid", x1: gutter.left, x2: panel.width - gutter.right, y1: y(tick), y2: y(tick) }));
+    panel.svg.append(shape("text", { class: "tick", x: gutter.left - 8, y: y(tick) + 4, "text-anchor": "end" }, short.format(tick || 0)));
+  }
+  timeAxis(panel, bottom, true);
+  const path = linePath(panel, value, shown, (index) => at[index], y);
+  if (path) panel.svg.append(shape("path", { class: `line ${replicaClass(0)}`, d: path }));
+  cursorLine(panel, bottom);
+}

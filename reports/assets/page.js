@@ -169,6 +169,12 @@ function addLag(place) {
   addPanel(place, { lag, height: 170, draw: drawLag }, `Replication lag of ${lag.name} over time. The check lists each node's maximum.`);
 }
 
+function addNumbers(place) {
+  const numbers = data.numbers[Number(place.dataset.numbers)];
+  place.append(element("div", { class: "chart-head" }, element("h4", {}, "The number that it printed")));
+  addPanel(place, { numbers, height: 170, draw: drawNumbers }, `The number that ${numbers.name} printed, over time.`);
+}
+
 // The charts at the start of a failed report. They keep their period: no zoom, no cursor.
 function addFailureCharts(place, lanes) {
   const workload = data.workloads[Number(place.dataset.index)];
@@ -255,6 +261,7 @@ function start() {
   }
   for (const place of document.querySelectorAll("[data-workload]")) addWorkload(place);
   for (const place of document.querySelectorAll("[data-lag]")) addLag(place);
+  for (const place of document.querySelectorAll("[data-numbers]")) addNumbers(place);
   const overviewPlace = document.getElementById("overview");
   if (overviewPlace) addOverview(overviewPlace, lanes);
   const failurePlace = document.getElementById("failure-chart");

@@ -113,6 +113,10 @@ const std::vector<Broken>& broken() {
        }},
       {"chaos",
        [](MatrixResult& m) {
+         for (CaseResult& test : m.cases) test.attempts[0].facts.steps_without_proof = test.attempts[0].facts.faults;
+       }},
+      {"chaos",
+       [](MatrixResult& m) {
          set_status(m.cases[3], Status::kFailed);
          m.cases[3].required = false;
        }},

@@ -127,7 +127,7 @@ Json lag_json(const LagTimeline& lag) {
 
 }  // namespace
 
-std::string charts(const Timeline& timeline) {
+std::string charts(const Timeline& timeline, const CommandTimelines& commands) {
   std::string out =
       "<h2 id=\"time\">Timeline</h2>\n<div class=\"controls\" id=\"controls\" hidden>"
       "<fieldset><legend>Latency axis</legend><label><input type=\"radio\" name=\"scale\" value=\"log\" checked> "
@@ -143,17 +143,28 @@ std::string charts(const Timeline& timeline) {
         "<section class=\"card workload\"><h3>Replication lag of {}</h3><div data-lag=\"{}\"></div></section>\n",
         escape_markup(timeline.lags[i].component), i);
   }
+  for (std::size_t i = 0; i < commands.numbers.size(); ++i) {
+    out += fmt::format("<section class=\"card workload\"><h3>{}</h3><div data-numbers=\"{}\"></div></section>\n",
+                       escape_markup(commands.numbers[i].check), i);
+  }
   if (timeline.workloads.empty()) out += "<p class=\"card\">No operation was recorded.</p>\n";
   return out +
          "<noscript><p class=\"notice\">The charts need JavaScript. "
          "The rest of the report is complete without it.</p></noscript>\n";
 }
 
-std::string chart_data(const Timeline& timeline) {
+std::string chart_data(const Timeline& timeline, const CommandTimelines& commands) {
   Json data = {{"from", microsecond(timeline.from_s)}, {"until", microsecond(timeline.until_s)}};
   for (const char* part : {"workloads", "faults", "roles", "marks"}) data[part] = Json::array();
   for (const WorkloadTimeline& workload : timeline.workloads) data["workloads"].push_back(workload_json(workload));
   for (const LagTimeline& lag : timeline.lags) data["lags"].push_back(lag_json(lag));
+  for (const PrintedNumbers& numbers : commands.numbers) {
+    Json& shown = data["numbers"].emplace_back(Json{{"name", numbers.check}});
+    for (const PrintedNumbers::Point& point : numbers.points) {
+      shown["at"].push_back(microsecond(point.at_s));
+      shown["value"].push_back(point.value ? Json(*point.value) : Json(nullptr));
+    }
+  }
   for (const FaultSpan& fault : timeline.faults) {
     Json json = {{"name", fault.name}, {"from", microsecond(fault.start_s)}};
     json["until"] = fault.end_s ? Json(microsecond(*fault.end_s)) : Json(nullptr);
@@ -168,6 +179,11 @@ std::string chart_data(const Timeline& timeline) {
                              {"until", microsecond(role.end_s)},
                              {"first", role.role != before}});
     before = role.role;
+  }
+  for (const StepSpan& step : commands.steps) {
+    if (step.is_setup) continue;
+    const std::string result = step.exit_code ? fmt::format("exit code {}", *step.exit_code) : "timed out";
+    data["marks"].push_back({{"at", microsecond(step.start_s + step.took_s)}, {"text", step.title + ": " + result}});
   }
   for (const Mark& mark : timeline.marks) {
     if (mark.text.starts_with(kSharedProcessors)) continue;  // raw samples, once a second

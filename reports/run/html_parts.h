@@ -24,9 +24,10 @@ namespace chamber::html {
 [[nodiscard]] std::string defaults_section(const RunRecord& record);
 
 // What the charts are drawn into, with the totals that stand there without a script.
-[[nodiscard]] std::string charts(const Timeline& timeline);
-[[nodiscard]] std::string chart_data(const Timeline& timeline);  // JSON
+[[nodiscard]] std::string charts(const Timeline& timeline, const CommandTimelines& commands = {});
+[[nodiscard]] std::string chart_data(const Timeline& timeline, const CommandTimelines& commands = {});  // JSON
 
+[[nodiscard]] std::string steps(const CommandTimelines& commands);
 [[nodiscard]] std::string faults(const Report& report);
 [[nodiscard]] std::string placement(const RunRecord& record);
 [[nodiscard]] std::string platform(const Report& report);

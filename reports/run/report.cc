@@ -10,6 +10,7 @@
 #include "harness/history/memory_limit.h"
 #include "harness/history/reader.h"
 #include "reports/answer/service_risks.h"
+#include "reports/evidence/command_timelines.h"
 #include "reports/evidence/lag_timelines.h"
 #include "reports/evidence/outage_spans.h"
 #include "reports/format/figures.h"
@@ -65,6 +66,7 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   }
   report.logged_defect_texts = logged_defect_texts(folder, report.record);
   report.timeline.lags = lag_timelines(history, report.verdict);
+  report.commands = command_timelines(history, report.verdict);
   report.errors = error_examples(history);
   add_outage_spans(history, folder, report);
   report.risks = risk_sentences(history, report);

@@ -8,6 +8,7 @@
 #include "harness/base/result.h"
 #include "harness/check/verdict.h"
 #include "harness/result/run_result.h"
+#include "reports/evidence/command_timelines.h"
 #include "reports/evidence/error_examples.h"
 #include "reports/run/plan_values.h"
 #include "reports/run/server_logs.h"
@@ -26,6 +27,7 @@ struct Report {
   std::string risks = {};
   std::string overload = {};
   std::vector<std::string> logged_defect_texts = {};  // the `log` texts of known defects that a server did log
+  CommandTimelines commands = {};
 };
 
 // Names inside a run folder.

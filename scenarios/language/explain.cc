@@ -6,6 +6,7 @@
 #include <set>
 
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/where.h"
 
 namespace chamber::language {
@@ -29,6 +30,9 @@ std::string type_text(const ParameterSpec& spec) {
       return "size";
     case ParameterType::kPort:
       return "port";
+    case ParameterType::kCommand:
+      return "command";
+    case ParameterType::kOutput:
     case ParameterType::kText:
       return "text";
     case ParameterType::kChoice: {
@@ -66,6 +70,10 @@ std::string least_nodes_text(std::int64_t nodes, std::string_view component) {
 }
 
 std::string fault_text(const FaultSpec& fault) {
+  if (fault.name == kStep) {
+    return heading("step", fault.name, fault.doc) + "  written: {at: 5s, do: run, command: …}\n" +
+           parameters_text(fault.parameters);
+  }
   std::string text = heading(fault.component.empty() ? "fault" : "action", fault.name, fault.doc);
   text += fmt::format(
       "  written: {{at: 5s, do: {}{}{}}}\n", fault.name,

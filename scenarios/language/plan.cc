@@ -11,6 +11,7 @@
 #include "harness/document/parse.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/events/trigger_keys.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/times/shift.h"
 #include "scenarios/language/times/stretch.h"
 
@@ -110,7 +111,7 @@ Shape<FaultEntry> fault_shape() {
 Shape<CheckEntry> check_shape() {
   return Object<CheckEntry>("a check")
       .required("check", &CheckEntry::kind, any_text(), "")
-      .required("of", &CheckEntry::subject, any_text(), "")
+      .required("of", &CheckEntry::subject, document::text(kMostCommandBytes), "")
       .required("parameters", &CheckEntry::parameters, parameters_shape(), "");
 }
 
@@ -143,7 +144,24 @@ Shape<DetectionCycle> cycle_shape() {
       .required("about", &DetectionCycle::about, any_text(), "");
 }
 
+Shape<std::vector<SetupEntry>> saved_setup_shape() {
+  const Shape<SetupEntry> one = Object<SetupEntry>("a setup command")
+                                    .required("run", &SetupEntry::run, document::text(kMostCommandBytes), "")
+                                    .required("parameters", &SetupEntry::parameters, parameters_shape(), "");
+  return document::list_of(one, "a list of setup commands");
+}
+
 Shape<Plan> plan_shape() {
+  // A plan without it keeps its digest.
+  const Shape<std::vector<SetupEntry>> setup = saved_setup_shape();
+  const auto read_setup = [setup](Plan& plan, const Node& node, Mistakes& mistakes) {
+    auto read = setup.read(node, mistakes);
+    if (read) plan.setup = *read;
+    return read.has_value();
+  };
+  const auto write_setup = [setup](const Plan& plan) {
+    return plan.setup.empty() ? std::optional<Json>() : std::optional<Json>(setup.write(plan.setup));
+  };
   const Shape<ScaledLimit> limit = Object<ScaledLimit>("a scaled limit")
                                        .required("check", &ScaledLimit::check, any_text(), "")
                                        .required("parameter", &ScaledLimit::parameter, any_text(), "")
@@ -160,6 +178,7 @@ Shape<Plan> plan_shape() {
       .required("family", &Plan::family, any_text(), "")
       .required("file", &Plan::file, any_text(), "")
       .required("stack", &Plan::stack, stack_shape(), "")
+      .field("setup", "", false, setup.schema(), read_setup, write_setup)
       .required("load", &Plan::load, document::list_of(load_shape(), "a list of load entries"), "")
       .required("faults", &Plan::faults, document::list_of(fault_shape(), "a list of faults", 0, SIZE_MAX), "")
       .optional("within_tolerance", &Plan::within_tolerance, document::flag(), "")
@@ -238,6 +257,10 @@ void visit_settings(P& plan, const Visit& visit) {
     visit(path + ".engine", component.engine);
     visit(path + ".version", component.version);
     visit_parameters(component.settings, path, visit);
+  }
+  for (std::size_t i = 0; i < plan.setup.size(); ++i) {
+    visit(fmt::format("setup[{}].run", i), plan.setup[i].run);
+    visit_parameters(plan.setup[i].parameters, fmt::format("setup[{}]", i), visit);
   }
   for (std::size_t i = 0; i < plan.load.size(); ++i) {
     auto& entry = plan.load[i];
@@ -358,7 +381,8 @@ Result<Plan> make_plan(const PlanRequest& request, const Reader& reader) {
             .is_broken = request.variant == Variant::kBroken,
             .skip_invariants = std::move(scenario.skip_invariants),
             .known_defects = std::move(scenario.known_defects),
-            .shift = scenario.shift};
+            .shift = scenario.shift,
+            .setup = std::move(scenario.setup)};
   plan.cycles = disturbed_cycles(plan, reader.vocabulary());
   if (!request.stretches || !has_slower_stack(plan, reader.vocabulary())) return shifted(std::move(plan));
   // A file may have a valid stack only with its overrides.

@@ -50,6 +50,7 @@ struct Plan {
   std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
   std::optional<Duration> shifted_by = {};                  // already part of the faults' times and the duration
   std::map<std::string, DetectionCycle> cycles = {};        // of the components that the faults disturb
+  std::vector<SetupEntry> setup = {};
 };
 
 struct PlanRequest {

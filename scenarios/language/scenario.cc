@@ -9,6 +9,7 @@
 #include "harness/document/suggest/near_words.h"
 #include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/extends.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/validate.h"
 
 namespace chamber::language {
@@ -87,7 +88,10 @@ Shape<FaultEntry> fault_shape(const Vocabulary& vocabulary) {
         .required("at", &FaultEntry::at, document::duration({Duration(0), kLongestRun}),
                   "The start time, counted from the start of the load.")
         .required("do", &FaultEntry::kind, document::exactly(spec.name), spec.doc);
-    if (spec.takes_target) {
+    if (spec.name == kStep) {
+      object.optional("target", &FaultEntry::target, target_shape(vocabulary),
+                      "The nodes that it may affect, resolved when it starts.");
+    } else if (spec.takes_target) {
       object.required("target", &FaultEntry::target, target_shape(vocabulary),
                       "The nodes that the fault hits, resolved when it starts.");
     }
@@ -122,6 +126,7 @@ Shape<std::string> test_name_shape(const Vocabulary& vocabulary) {
 }
 
 Shape<std::string> subject_shape(const CheckSpec& spec, const Vocabulary& vocabulary) {
+  if (spec.name == kCommandCheck) return command_shape();
   std::vector<document::Named> names;
   switch (spec.subject) {
     case Subject::kRole:
@@ -294,6 +299,9 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary) {
                 "The scenario (FAMILY/NAME) or part (parts/NAME) whose values this file inherits.")
       .required("stack", &Scenario::stack, stack_shape(vocabulary),
                 "A profile (minimal, production), or the components with how many nodes each has.")
+      .optional("setup", &Scenario::setup,
+                document::list_of(setup_shape(vocabulary), "a list of setup commands", 0, kMostEntries),
+                "Your own commands, which run in order after the bring-up and before the workloads prepare.")
       .required("load", &Scenario::load,
                 document::list_of(load_shape(vocabulary), "a list of load entries", 1, kMostEntries),
                 "The workloads that clients run.")

@@ -29,6 +29,12 @@ struct LoadEntry {
   [[nodiscard]] const Located<std::string>& name() const { return as ? *as : workload; }
 };
 
+// A command that runs before the workloads prepare: see steps/commands.h.
+struct SetupEntry {
+  Located<std::string> run;
+  Parameters parameters;
+};
+
 // The event that starts or ends a fault: see events/trigger.h.
 struct Trigger {
   enum class Kind : std::uint8_t { kNamed, kLog, kRole, kStartOf, kEndOf, kRecoveryFrom };
@@ -126,6 +132,7 @@ struct Scenario {
   std::vector<SkippedInvariant> skip_invariants;
   std::vector<KnownDefect> known_defects;
   std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
+  std::vector<SetupEntry> setup = {};
 };
 
 [[nodiscard]] document::Shape<std::vector<SkippedInvariant>> skipped_invariants_shape();

@@ -11,6 +11,7 @@
 #include "harness/document/json_value.h"
 #include "harness/document/suggest/near_words.h"
 #include "scenarios/language/events/relative_target.h"
+#include "scenarios/language/steps/commands.h"
 
 namespace chamber::language {
 namespace {
@@ -224,6 +225,10 @@ Shape<ParameterValue> parameter_shape(const ParameterSpec& spec, const Vocabular
       return as_value(document::byte_size({{bounds.least}, {bounds.most}}));
     case ParameterType::kPort:
       return as_value(document::port_text());
+    case ParameterType::kCommand:
+      return as_value(command_shape());
+    case ParameterType::kOutput:
+      return as_value(output_shape());
     case ParameterType::kText:
       return as_value(document::text());
     case ParameterType::kChoice:

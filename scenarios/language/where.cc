@@ -7,6 +7,7 @@
 #include "harness/cell/target_list.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/times/limit_scope.h"
 
 namespace chamber::language {
@@ -72,6 +73,22 @@ std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary&
   return all;
 }
 
+// As far as their texts show it.
+std::string why_commands_cannot_run(const SubstrateLimits& substrate, const Plan& plan) {
+  const bool has_pods = substrate.has(Capability::kPods);
+  for (const WrittenCommand& command : commands_in(plan)) {
+    const std::string program = command.program();
+    if (!has_pods && program == "kubectl")
+      return fmt::format("{} runs kubectl, but there is no Kubernetes API; use --on kind", command.path);
+    const bool is_of_project = program.find('/') != std::string::npos && !program.starts_with('/');
+    if (has_pods && !command.on.empty() && (is_of_project || command.text->find("STEP_DIR") != std::string::npos)) {
+      return fmt::format("{} has `on`, and a server's container has neither the project nor $STEP_DIR; use --on local",
+                         command.path);
+    }
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string unmet_requirement(const Plan& plan, const Vocabulary& vocabulary, const Capabilities& capabilities) {
@@ -112,9 +129,14 @@ bool fits_zones(const Plan& plan, std::int64_t zones) {
 
 std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
   if (std::string why = unmet_requirement(plan, vocabulary, substrate.capabilities()); !why.empty()) return why;
+  if (std::string why = why_commands_cannot_run(substrate, plan); !why.empty()) return why;
   for (const ResolvedComponent& component : plan.stack.components) {
     const ReplacedOnPods* const replaced = replaced_on(substrate, plan.stack, vocabulary, component.name);
     if (replaced == nullptr) continue;
+    for (const WrittenCommand& command : commands_in(plan)) {
+      if (includes(command.on, component.name))
+        return fmt::format("{} runs on {}, but {}", command.path, component.name, replaced->why);
+    }
     for (const FaultEntry& fault : plan.faults) {
       for (const Located<Trigger>& trigger : triggers_of(fault)) {
         if (components_of(*trigger, plan.faults).contains(component.name))

@@ -11,8 +11,11 @@
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/disk_use.h"
 #include "harness/check/service/passes.h"
+#include "harness/check/steps/step_notes.h"
+#include "harness/history/notes.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/load_steps.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/mutants/workload_model.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
@@ -100,6 +103,11 @@ class Simulation {
       const std::string name = subject_of(fault);
       if (language::standard_vocabulary().fault(*fault.kind)->only_observes)
         event(start, EventKind::kNote, std::string(kOnlyObserves), name);
+      const auto index = static_cast<std::size_t>(&fault - plan_.faults.data());
+      if (language::is_step(fault)) {
+        const StepNote note{.fault = index, .step = language::step_name(fault), .exit_code = 0};
+        event(start, EventKind::kNote, std::string(kStepNote), note.text());
+      }
       event(start, EventKind::kFaultStart, name);
       event(proof, EventKind::kFaultProved, name, "simulated");
       event(undo, EventKind::kFaultUndo, name);
@@ -200,6 +208,8 @@ class Simulation {
     const Instant last_look = end_ + *plan_.settle;
     if (check.kind == "upheld") event(last_look, EventKind::kHeld, *check.subject, "simulated");
     if (check.kind == "passes") add_test_rounds(*check.subject, last_look);
+    if (check.kind == language::kCommandCheck)
+      add_test_rounds(language::command_check_name(check, plan_.checks), last_look);
     if (check.kind == "replication_lag") add_log_positions(*check.subject);
     if (check.kind == "disk_use") {
       event(last_look, EventKind::kNote, fmt::format("{}{}-0", kDiskUseNote, *check.subject),

@@ -31,6 +31,25 @@ TEST(Mutation, NamesTheDefectsThatAScenarioWithoutLimitsMisses) {
                                                        "returns late", "flaps"));
 }
 
+TEST(Mutation, StepsAndCommandChecksHideNoDefect) {
+  const char* const text = R"(name: x
+about: It works.
+stack: {vault: 3}
+setup: [{run: a}]
+load: [{workload: vault.register, rate: 40/s}]
+faults:
+  - {at: 2s, do: run, command: b, as: backup}
+  - {at: 4s, do: run, command: c, target: vault.all, rolls_back_to: backup}
+  - {at: 5s, do: run, command: d, undo: e, for: 1s}
+duration: 15s
+checks: [{outage: vault.register, at_most: 1s}, {command: f}, {command: g, when: fault}, {command: h, when: end}]
+)";
+  const auto mutants =
+      mutants_of(language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()));
+  EXPECT_GE(mutants.size(), 8U);
+  for (const Mutant& mutant : mutants) EXPECT_TRUE(mutant.killed()) << mutant.name;
+}
+
 TEST(Mutation, AFailoverLimitMayOutlastTheFault) {
   const std::vector<Mutant> mutants = mutants_of(shipped_plan("defects/postgres-crashed-primary-keeps-lock", {}));
   const auto mutant = std::ranges::find(mutants, "no failover", &Mutant::name);

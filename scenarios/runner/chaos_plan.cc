@@ -49,8 +49,9 @@ std::vector<ActionDefinition> fault_kinds_on(const SubstrateLimits& substrate, c
   }
   for (const language::FaultSpec& own : vocabulary.faults) {
     if (!own.drawn_by_chaos) continue;
-    const RandomRanges ranges{.shortest = std::chrono::seconds(4),
-                              .longest = std::chrono::seconds(12),
+    const bool lasts = own.lasting != language::Lasting::kNo;
+    const RandomRanges ranges{.shortest = std::chrono::seconds(lasts ? 4 : 0),
+                              .longest = std::chrono::seconds(lasts ? 12 : 0),
                               .aftermath = std::chrono::seconds(15),
                               .calm = 2,
                               .rough = 3};

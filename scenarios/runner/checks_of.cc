@@ -20,6 +20,7 @@
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/runner/nodes/crash_watch.h"
+#include "scenarios/runner/steps/step_checks.h"
 #include "scenarios/words/invariants.h"
 
 namespace chamber {
@@ -221,6 +222,7 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
                         return check_enough_operations(history, workload, least);
                       }});
   }
+  account_for_steps(plan, checks);
   for (Check& check : checks) limit_known_defects(plan, check);
   return checks;
 }

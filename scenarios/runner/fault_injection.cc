@@ -9,8 +9,11 @@
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/invariant.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/runner/affected_loads.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/runner/steps/steps.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -107,6 +110,14 @@ Result<std::unique_ptr<Fault>> make_fault_or_action(const ActionRequest& action,
 }
 
 Result<std::unique_ptr<Fault>> FaultInjection::make(Random& random) {
+  if (language::is_step(entry_)) {
+    const std::string on = language::text_of(entry_.parameters, "on");
+    // The same words name the same nodes, also where they leave a choice.
+    if (on.empty() || (entry_.target && on == **entry_.target))
+      return context_.steps->make_step(index_, nodes_, on.empty() ? std::vector<std::string>() : nodes_);
+    return context_.steps->make_step(index_, nodes_,
+                                     CHAMBER_TRY(resolve_target(on, target_context(context_, cue_.nodes()), random)));
+  }
   const ActionRequest action =
       CHAMBER_TRY(action_request(entry_, nodes_, target_context(context_, cue_.nodes()), random, request_.stop));
   std::unique_ptr<Fault> prepared = cue_.prepared == nullptr ? nullptr : cue_.prepared->take(action);

@@ -15,6 +15,8 @@
 
 namespace chamber {
 
+class Steps;
+
 // What the faults of a run share. Any thread.
 struct InjectionContext {
   const RunRequest& request;
@@ -24,6 +26,7 @@ struct InjectionContext {
   std::function<Instant(Duration since_begin)> time_of;
   std::function<void(const std::string& text)> tell;
   std::function<void(const std::string& subject, bool is_on)> show;
+  Steps* steps = nullptr;  // null when the plan has no commands
 };
 
 // The result of the wait for `when`. Empty for other faults.

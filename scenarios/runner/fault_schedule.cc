@@ -8,7 +8,9 @@
 #include "harness/cell/target_list.h"
 #include "harness/check/events/event_notes.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/runner/events/event_watch.h"
+#include "scenarios/runner/steps/steps.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -60,14 +62,18 @@ Random fault_random(const language::Plan& plan, std::size_t index) {
 }
 
 FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, RoleWatch& roles, Instant begin,
-                             Duration healing_time)
+                             Duration healing_time, Steps* steps)
     : request_(request),
       recorder_(recorder),
       roles_(roles),
       begin_(begin),
       states_(request.platform.substrate(), tolerance_of(request.plan),
-              [&request, healing_time](const std::string& node, const std::stop_token& cancelled) {
-                return request.platform.recover(node, {cancelled, Deadline::in(std::max(kRecovery, healing_time))});
+              [&request, healing_time, steps](const std::string& node, const std::stop_token& cancelled) {
+                const auto is_removed = [&] { return steps != nullptr && steps->removed().contains(node); };
+                if (is_removed()) return Result<void>();
+                Result<void> recovered =
+                    request.platform.recover(node, {cancelled, Deadline::in(std::max(kRecovery, healing_time))});
+                return is_removed() ? Result<void>() : recovered;
               }),
       context_{request,
                recorder,
@@ -75,7 +81,8 @@ FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Role
                roles.board(),
                std::bind_front(&FaultSchedule::time_of, this),
                std::bind_front(&FaultSchedule::tell, this),
-               std::bind_front(&FaultSchedule::show, this)} {
+               std::bind_front(&FaultSchedule::show, this),
+               steps} {
   outcomes_.resize(request.plan.faults.size());
   ends_.resize(request.plan.faults.size());
   event_watch_ = watch_named_events(request.platform.substrate(), recorder);
@@ -303,7 +310,9 @@ Result<void> FaultSchedule::carry_out(const language::FaultEntry& entry, std::si
 Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, const InjectionContext& context,
                                    const FaultCue& cue) {
   const language::FaultEntry& entry = request_.plan.faults[index];
-  outcomes_[index].name = entry.name();
+  outcomes_[index].name =
+      language::is_step(entry) ? fmt::format("{} {}", *entry.kind, language::step_name(entry)) : entry.name();
+  outcomes_[index].by_exit_code = language::is_step(entry) && entry.parameters.find("proof") == nullptr;
   FaultInjection injection(context, index, cue);
   if (!admitted) {
     injection.not_done(admitted.error());
@@ -312,6 +321,7 @@ Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, c
   roles_.fault_begins(entry, admitted->nodes);
   Result<void> ended = injection.run(admitted->nodes, admitted->random, outcomes_[index]);
   roles_.fault_ends(entry);
+  if (language::is_step(entry)) context.steps->step_ended(index, admitted->nodes);
   // Attached runs have no events.
   const bool is_awaited = entry.as && *entry.kind == "crash" && request_.guard == nullptr;
   if (!is_awaited || await_supervisors(request_, admitted->nodes, time_of(*request_.plan.duration)))

@@ -28,7 +28,8 @@ namespace chamber {
 class FaultSchedule {
  public:
   // Times count from `begin`. Stopping ends every fault at once; undoing is never skipped.
-  FaultSchedule(const RunRequest& request, Recorder& recorder, RoleWatch& roles, Instant begin, Duration healing_time);
+  FaultSchedule(const RunRequest& request, Recorder& recorder, RoleWatch& roles, Instant begin, Duration healing_time,
+                Steps* steps = nullptr);
   // Waits for the last to be undone and its nodes to do their work again. kHarness names what could not be undone.
   Result<std::vector<FaultOutcome>> finish();
   // The nodes that did not recover from a fault. After finish().

@@ -19,6 +19,7 @@
 #include "harness/load/starvation_watch.h"
 #include "harness/net/wire/switch.h"
 #include "scenarios/language/load_steps.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/runner/alert_watch.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/runner/cell_fit.h"
@@ -31,6 +32,7 @@
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
+#include "scenarios/runner/steps/command_rounds.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -120,6 +122,7 @@ class Run {
   Result<RunOutcome> run() {
     broken_ = CHAMBER_TRY(broken_parts(plan_));
     CHAMBER_CHECK(require_cell_fits(request_, broken_));
+    if (language::has_commands(plan_)) steps_ = CHAMBER_TRY(Steps::start(request_));
     for (const language::LoadEntry& entry : plan_.load) {
       parts_.push_back(CHAMBER_TRY(make_part(entry, broken_, request_.platform)));
     }
@@ -130,6 +133,7 @@ class Run {
     // What the bring-up wrote has been on the disks for long where the system is in use.
     if (Disks* const disks = request_.platform.substrate().disks()) CHAMBER_CHECK(disks->settle());
     recorder_ = CHAMBER_TRY(Recorder::create(request_.history_file));
+    if (steps_) steps_->record_into(*recorder_);
     if (CHAMBER_TRY(commits_asynchronously(request_.platform))) {
       recorder_->event(EventKind::kNote, kAsynchronousCommits, "a failover can lose acknowledged commits");
     }
@@ -149,7 +153,8 @@ class Run {
  private:
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
-    SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); });
+    SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); },
+                        steps_ ? steps_->mark() : "");
     RoleWatch roles(request_.platform, *recorder_, plan_);
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
     AlertWatch alerts(request_.platform, *recorder_);
@@ -168,7 +173,7 @@ class Run {
     // Elsewhere the servers are no processes that this one sees.
     load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
     const Instant begin = now();
-    FaultSchedule faults(request_, *recorder_, roles, begin, healing_time_);
+    FaultSchedule faults(request_, *recorder_, roles, begin, healing_time_, steps_.get());
     schedule = &faults;
     Acts acts(request_.platform, broken_, begin + *plan_.duration / 3);
     const std::jthread jump = jump_clock_amid(begin + *plan_.duration / 3);
@@ -192,11 +197,13 @@ class Run {
     outcome_.secret_looks = secrets.looks();
     CHAMBER_CHECK(loaded);
     outcome_.faults = CHAMBER_TRY(std::move(fault_outcomes));
+    if (steps_) CHAMBER_CHECK(steps_->finish());
     for (const Part& part : parts_) outcome_.workloads.push_back(outcome_of(part));
     if (!sleep_until(now() + *plan_.settle, request_.stop)) return {};
     disks.finish();
     alerts.finish();
-    examination_ = record_final_examination(request_, *recorder_, healing_time_, faults.given_up());
+    examination_ = record_final_examination(request_, *recorder_, healing_time_, faults.given_up(),
+                                            steps_ ? steps_->removed() : std::set<std::string>());
     if (request_.stop.stop_requested()) return {};
     for (const auto& observer : observers) observer->examined(examination_.healthy_nodes);
     request_.progress("final", "running the final reads");
@@ -213,6 +220,10 @@ class Run {
       for (const StartObserver& start : definition.observers) {
         if (auto observer = CHAMBER_TRY(start(request))) observers.push_back(std::move(observer));
       }
+    }
+    for (const language::CheckEntry& check : plan_.checks) {
+      if (check.kind == language::kCommandCheck)
+        observers.push_back(CHAMBER_TRY(start_command_rounds(request, check, *steps_)));
     }
     // Somebody else's platform has no logs here, and its pods may restart for reasons of its own.
     if (request_.guard == nullptr) observers.push_back(watch_crashes(request));
@@ -270,6 +281,7 @@ class Run {
   std::vector<Part> parts_;
   load::ProcessNumbers numbers_;
   std::unique_ptr<Recorder> recorder_;
+  std::unique_ptr<Steps> steps_;  // null when the plan has no commands
   Duration healing_time_{};
   Result<NamedBudgets> budgets_before_;
   FinalExamination examination_;

@@ -21,6 +21,7 @@ struct FaultOutcome {
   std::string resolved;  // "vault-0"; empty when nobody was
   std::string proof;     // empty: not proven
   Duration time_to_live{};
+  bool by_exit_code = false;  // a step without a `proof`
 };
 
 struct WorkloadOutcome {

@@ -10,8 +10,10 @@
 
 namespace chamber {
 
-SecretWatch::SecretWatch(std::function<std::vector<pid_t>()> processes)
-    : processes_(std::move(processes)), thread_([this](const std::stop_token& stop) {
+SecretWatch::SecretWatch(std::function<std::vector<pid_t>()> processes, std::string operators_mark)
+    : processes_(std::move(processes)),
+      operators_mark_(std::move(operators_mark)),
+      thread_([this](const std::stop_token& stop) {
         do {
           look();
         } while (sleep_until(now() + kEvery, stop));
@@ -23,8 +25,14 @@ void SecretWatch::look() {
   std::erase_if(ours, [](const Secret& one) { return one.name.starts_with(kSecretOfOthers); });
   const SecretFinder finder(std::move(ours));
   for (const pid_t process : processes_()) {
-    for (const auto& [file, where] : {std::pair("cmdline", "command line"), std::pair("environ", "environment")}) {
-      for (const std::string& secret : finder.find_in(process_text(process, file))) {
+    const std::string arguments = process_text(process, "cmdline");
+    const std::string environment = process_text(process, "environ");
+    if (!operators_mark_.empty()) {
+      // The environment is empty when the process has ended since its command line was read.
+      if (environment.empty() || environment.find(operators_mark_) != std::string::npos) continue;
+    }
+    for (const auto& [text, where] : {std::pair(&arguments, "command line"), std::pair(&environment, "environment")}) {
+      for (const std::string& secret : finder.find_in(*text)) {
         found_.insert(fmt::format("{} in the {} of {} {}", secret, where, process, program_name(process)));
       }
     }

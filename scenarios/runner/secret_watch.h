@@ -18,7 +18,8 @@ namespace chamber {
 class SecretWatch {
  public:
   // `processes` are asked for at each look, by the watch's thread: those of the cell (Substrate::processes).
-  explicit SecretWatch(std::function<std::vector<pid_t>()> processes);
+  // A process with `operators_mark` in its environment is one of the scenario's own commands, which are given secrets.
+  explicit SecretWatch(std::function<std::vector<pid_t>()> processes, std::string operators_mark = "");
   // Ends the watch. "vault.share in the environment of 412 vault", each once.
   [[nodiscard]] std::vector<std::string> finish();
   // Valid after finish().
@@ -29,6 +30,7 @@ class SecretWatch {
   void look();
 
   std::function<std::vector<pid_t>()> processes_;
+  std::string operators_mark_;
   std::set<std::string> found_;
   std::uint64_t looks_ = 0;
   std::jthread thread_;

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "fixtures/registry/registry.h"
+#include "fixtures/service/host_programs.h"
 #include "harness/cell/target_list.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -75,7 +77,17 @@ Result<chamber::Stack> cell_stack(const Plan& plan, TeamsFiles files) {
   cell.loses_power.merge(losing_power(plan));
   cell.limits_memory.merge(limited_in_memory(plan));
   cell.upgrades = upgrades_of(plan);
+  if (has_commands(plan)) add_operator_node(cell);
   return cell;
+}
+
+void add_operator_node(chamber::Stack& cell) {
+  OperatorNeed need{.servers = {}, .project = service::repository_root().value_or("").string()};
+  for (const auto& [name, instance] : cell.instances) {
+    const auto servers = find_definition(definitions(), name)->for_operator.servers;
+    if (servers != nullptr) std::ranges::move(servers(cell), std::back_inserter(need.servers));
+  }
+  cell.operator_node = std::move(need);
 }
 
 std::set<std::string, std::less<>> losing_power(const Plan& plan) {

@@ -20,6 +20,9 @@ enum class TeamsFiles { kRead, kNamed };
 // With what the plan's faults need of it.
 [[nodiscard]] Result<chamber::Stack> cell_stack(const Plan& plan, TeamsFiles files = TeamsFiles::kRead);
 
+// Gives it the node that runs commands.
+void add_operator_node(chamber::Stack& cell);
+
 // The components whose nodes need disks of ours: the plan's faults take their power, or hurt the disks.
 [[nodiscard]] std::set<std::string, std::less<>> losing_power(const Plan& plan);
 

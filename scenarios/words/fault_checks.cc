@@ -9,6 +9,7 @@
 #include "harness/check/service/alerted.h"
 #include "harness/check/service/passes.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -170,6 +171,16 @@ Result<std::vector<Check>> passes(const CheckRequest& request) {
       {request.name() + when, [options](const History& history) { return check_passes(history, options); }}};
 }
 
+Result<std::vector<Check>> command_passes(const CheckRequest& request) {
+  const bool at_end = text_of(request.entry.parameters, "when") == "end";
+  const PassesOptions options{.test = command_check_name(request.entry, request.plan.checks),
+                              .when = at_end ? When::kAlways : CHAMBER_TRY(when_of(request.entry)),
+                              .is_command = true,
+                              .only_last = at_end};
+  return std::vector<Check>{
+      {options.test, [options](const History& history) { return check_passes(history, options); }}};
+}
+
 CheckWord passes_word() {
   ParameterSpec when = when_parameter();
   when.doc = "The rounds of the test that count.";
@@ -202,7 +213,8 @@ std::vector<CheckWord> fault_checks() {
           alerted_word(),
           lost_since_word(),
           replication_lag_word(),
-          passes_word()};
+          passes_word(),
+          {command_check_spec(), command_passes}};
 }
 
 }  // namespace chamber::language

@@ -6,7 +6,9 @@
 #include "fixtures/platform/failover/failover_steps.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/servers/catalogue.h"
+#include "harness/cell/operator_node.h"
 #include "harness/cell/target_list.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
 
@@ -44,11 +46,13 @@ Vocabulary collect_words() {
   Vocabulary words;
   words.current_version = current_version_of;
   words.targets = {{kClients, "", "The load's end of the links. Only `to` accepts it."},
-                   {kKubernetesApi, "", "The Kubernetes API's end of the links. Only `to` accepts it."}};
+                   {kKubernetesApi, "", "The Kubernetes API's end of the links. Only `to` accepts it."},
+                   {kOperator, "", "The node that runs the scenario's own commands. Only `to` accepts it."}};
   for (const ActionDefinition& fault : fault_definitions()) {
     FaultSpec& spec = words.faults.emplace_back(fault.spec);
     if (spec.fits != nullptr) spec.only_for = components_that(spec.fits);
   }
+  words.faults.push_back(step_spec());
   for (const Definition& definition : definitions()) {
     if (!definition.is_add_on()) words.components.push_back(definition.spec);
     words.targets.insert(words.targets.end(), definition.targets.begin(), definition.targets.end());

@@ -8,6 +8,7 @@
 #include "harness/check/evidence.h"
 #include "harness/check/exemptions.h"
 #include "harness/check/noise/starvation.h"
+#include "harness/check/steps/step_notes.h"
 #include "harness/check/violations.h"
 
 namespace chamber {
@@ -29,10 +30,17 @@ ServerCrash crash_in(const Event& note) {
   return crash;
 }
 
+// A step explains only what happens to its targets.
+std::vector<Window> faults_other_than_steps(const History& history) {
+  std::vector<FaultRecord> faults = disturbing_records(history);
+  std::erase_if(faults, [](const FaultRecord& fault) { return fault.kind == kStepKind; });
+  return {faults.begin(), faults.end()};
+}
+
 class CrashCauses {
  public:
   CrashCauses(const History& history, const PanicExcuses& excuses)
-      : of_exits_(disturbed_periods(history, kExitAfterFault)) {
+      : of_exits_(disturbed_periods(history, faults_other_than_steps(history), kExitAfterFault)) {
     // A controller that cannot renew its lease exits. That takes seconds.
     for (const Window& starved : starved_windows(history)) {
       if (starved.to - starved.from < std::chrono::seconds(2)) continue;

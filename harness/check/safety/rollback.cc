@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "harness/check/violations.h"
@@ -20,14 +22,18 @@ void forget(History& history, const std::function<bool(const Operation&)>& match
   }
 }
 
-History part_between(History history, const Window* earlier, const Window* later, Instant safe_before) {
+bool is_in_any(std::span<const Window> windows, const Operation& operation) {
+  return std::ranges::any_of(windows, [&](const Window& one) { return one.overlaps(operation.start, operation.end); });
+}
+
+// `undone`: the times whose writes the earlier periods may have taken back.
+History part_between(History history, std::span<const Window> undone, const Window* later) {
   if (later != nullptr) {
     std::erase_if(history.operations, [&](const Operation& operation) { return operation.start >= later->from; });
     forget(history, [&](const Operation& operation) { return operation.end >= later->from; });
   }
-  if (earlier == nullptr) return history;
-  forget(history,
-         [&](const Operation& operation) { return operation.start <= earlier->to && operation.end >= safe_before; });
+  if (undone.empty()) return history;
+  forget(history, [&](const Operation& operation) { return is_in_any(undone, operation); });
   // Vault compares versions, and after a rollback a version that a client knows can belong to another value.
   for (Operation& operation : history.operations) {
     if (operation.function != Function::kCas) continue;
@@ -37,16 +43,15 @@ History part_between(History history, const Window* earlier, const Window* later
   return history;
 }
 
-}  // namespace
-
-CheckResult check_outside(const History& history, const std::vector<Window>& periods,
-                          const std::function<CheckResult(const History&)>& check, Instant safe_before) {
+// `undone` has an element for each period.
+CheckResult check_parts(const History& history, const std::vector<Window>& periods, std::span<const Window> undone,
+                        const std::function<CheckResult(const History&)>& check) {
   if (periods.empty()) return check(history);
   std::optional<CheckResult> failed;
   CheckResult part;
   for (std::size_t i = 0; i <= periods.size(); ++i) {
     const Window* const later = i < periods.size() ? &periods[i] : nullptr;
-    part = check(part_between(history, i > 0 ? &periods[i - 1] : nullptr, later, safe_before));
+    part = check(part_between(history, undone.first(i), later));
     part.summary = fmt::format("{}: {}", later != nullptr ? "before " + later->what : "after " + periods.back().what,
                                part.summary);
     if (part.judgement != Judgement::kFail) continue;
@@ -57,6 +62,39 @@ CheckResult check_outside(const History& history, const std::vector<Window>& per
     }
   }
   return failed.value_or(part);
+}
+
+}  // namespace
+
+CheckResult check_outside(const History& history, const std::vector<Window>& periods,
+                          const std::function<CheckResult(const History&)>& check, Instant safe_before) {
+  std::vector<Window> undone = periods;
+  for (Window& window : undone) window.from = safe_before;
+  return check_parts(history, periods, undone, check);
+}
+
+CheckResult check_around_steps(const History& history, const std::vector<StepRollback>& rollbacks,
+                               const std::string& workload, const std::function<CheckResult(const History&)>& check) {
+  const std::vector<FaultRecord> faults = fault_records(history);
+  std::vector<Window> periods;
+  std::vector<Window> undone;
+  for (const FaultRecord& fault : faults) {
+    const auto rollback = std::ranges::find(rollbacks, fault.index, &StepRollback::by);
+    if (rollback == rollbacks.end()) continue;
+    const auto earlier = std::ranges::find(faults, rollback->to, &FaultRecord::index);
+    if (earlier == faults.end()) continue;
+    periods.push_back(fault);
+    undone.push_back({std::min(earlier->from, fault.from), fault.to, earlier->what});
+  }
+  CheckResult result = check_parts(history, periods, undone, check);
+  if (periods.empty()) return result;
+  result.rolled_back_by = periods.front().what;
+  const auto excused = std::ranges::count_if(operations_of(history, workload), [&](const Operation* operation) {
+    return operation->outcome == Outcome::kOk && is(*operation, Which::kWrites) && is_in_any(undone, *operation);
+  });
+  result.summary +=
+      fmt::format("; {} acknowledged writes since {} were rolled back on purpose", excused, undone.front().what);
+  return result;
 }
 
 CheckResult check_around_rollback(const History& history, const std::string& fault_kind,

@@ -25,4 +25,16 @@ inline constexpr const char* kWithoutFsync = "without fsync a power loss can los
 [[nodiscard]] CheckResult check_around_rollback(const History& history, const std::string& fault_kind,
                                                 const std::function<CheckResult(const History&)>& check);
 
+// A step that restores the state at an earlier one. Both are indexes into the plan's faults.
+struct StepRollback {
+  std::size_t to;
+  std::size_t by;
+};
+
+// check_outside() the steps that restore. After one, only the writes from the start of its `to` to its own end may be
+// gone. The summary counts those of the workload.
+[[nodiscard]] CheckResult check_around_steps(const History& history, const std::vector<StepRollback>& rollbacks,
+                                             const std::string& workload,
+                                             const std::function<CheckResult(const History&)>& check);
+
 }  // namespace chamber

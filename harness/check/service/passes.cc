@@ -15,12 +15,6 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kRoundStages = {"first", "repeated", "last"};
 
-struct RecordedRound : TestRound {
-  Instant start;
-  [[nodiscard]] Instant end() const { return start + took; }
-};
-
-// It throws for a note that is no round, which makes the check inconclusive.
 RecordedRound round_in(const Event& event) {
   const nlohmann::json note = nlohmann::json::parse(event.detail);
   RecordedRound round;
@@ -34,6 +28,7 @@ RecordedRound round_in(const Event& event) {
   round.took = Duration(note.at("took_ns").get<std::int64_t>());
   round.summary = note.at("summary").get<std::string>();
   if (note.contains("cases")) round.cases = note["cases"].get<std::uint64_t>();
+  if (note.contains("value")) round.value = note["value"].get<double>();
   round.failures = note.value("failures", std::vector<std::string>());
   return round;
 }
@@ -51,13 +46,11 @@ class RoundJudge {
  public:
   RoundJudge(const History& history, const PassesOptions& options)
       : history_(history),
+        options_(options),
         when_(options.when),
-        faults_(options.when == When::kNoFault ? disturbing_faults(history) : fault_windows(history)) {
+        faults_(options.when == When::kNoFault ? disturbing_faults(history) : fault_windows(history)),
+        rounds_(rounds_of(history, options.test)) {
     for (Window& fault : faults_) fault.to += kRecoveryMargin;
-    const std::string subject = std::string(kTestRoundNote) + options.test;
-    for (const Event& event : history.events) {
-      if (event.kind == EventKind::kNote && event.subject == subject) rounds_.push_back(round_in(event));
-    }
     // Recordings up to 0.5.0 call such a round passed.
     for (RecordedRound& round : rounds_) {
       if (round.judgement != Judgement::kPass || round.cases >= rounds_.front().cases) continue;
@@ -69,14 +62,16 @@ class RoundJudge {
   CheckResult judge() {
     const auto early =
         select([&](const auto& round) { return is_early(round) && round.judgement != Judgement::kPass; });
-    if (!early.empty()) {
-      return conclude(Judgement::kInconclusive, "the test does not pass before any fault: " + early.front()->summary,
+    if (!early.empty() && !(options_.is_command && when_ == When::kDuringFault)) {
+      const char* const what = options_.is_command ? "it is false" : "the test does not pass";
+      return conclude(Judgement::kInconclusive, fmt::format("{} before any fault: {}", what, early.front()->summary),
                       early);
     }
     const auto counted = select([&](const auto& round) { return counts(round); });
     for (const Judgement judgement : {Judgement::kFail, Judgement::kInconclusive}) {
       const auto found = select([&](const auto& round) { return counts(round) && round.judgement == judgement; });
       if (found.empty()) continue;
+      if (options_.only_last) return conclude(judgement, "at the end: " + found.front()->summary, found);
       const char* const how = judgement == Judgement::kFail ? "failed" : "had no result";
       return conclude(judgement,
                       fmt::format("{} of {} rounds {}: {}", found.size(), counted.size(), how, found.front()->summary),
@@ -84,6 +79,12 @@ class RoundJudge {
     }
     if (const std::string_view gap = what_is_missing(); !gap.empty())
       return conclude(Judgement::kInconclusive, std::string(gap), {});
+    if (options_.is_command) {
+      if (counted.empty()) return conclude(Judgement::kInconclusive, "no round counts", {});
+      const std::string which =
+          options_.only_last ? "at the end" : fmt::format("{} rounds passed; the last", counted.size());
+      return conclude(Judgement::kPass, fmt::format("{}: {}", which, counted.back()->summary), {});
+    }
     std::uint64_t cases = 0;
     for (const RecordedRound* round : counted) cases += round->cases.value_or(0);
     const std::string basis =
@@ -119,6 +120,7 @@ class RoundJudge {
   }
 
   [[nodiscard]] std::string_view what_is_missing() const {
+    if (options_.only_last) return rounds_.empty() ? "the round after recovery is missing" : "";
     if (rounds_.empty() || rounds_.front().stage != TestRound::Stage::kFirst) return "the first round is missing";
     if (rounds_.back().stage != TestRound::Stage::kLast) return "the round after recovery is missing";
     if (when_ != When::kDuringFault) return "";
@@ -129,6 +131,7 @@ class RoundJudge {
       };
       if (std::ranges::any_of(rounds_, meets_it)) return "";
     }
+    if (options_.is_command) return "no round ran during a proven fault; lengthen the fault";
     return "no round ran during a proven fault; lengthen the fault, or shorten the test's `every`";
   }
 
@@ -150,6 +153,7 @@ class RoundJudge {
   }
 
   const History& history_;
+  const PassesOptions& options_;
   When when_;
   std::vector<Window> faults_;  // with their recovery
   std::vector<RecordedRound> rounds_;
@@ -163,8 +167,18 @@ std::string TestRound::text() const {
                       {"took_ns", took.count()},
                       {"summary", summary}};
   if (cases) note["cases"] = *cases;
+  if (value) note["value"] = *value;
   if (!failures.empty()) note["failures"] = failures;
   return note.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+std::vector<RecordedRound> rounds_of(const History& history, const std::string& test) {
+  const std::string subject = std::string(kTestRoundNote) + test;
+  std::vector<RecordedRound> rounds;
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kNote && event.subject == subject) rounds.push_back(round_in(event));
+  }
+  return rounds;
 }
 
 CheckResult check_passes(const History& history, const PassesOptions& options) {

@@ -23,14 +23,25 @@ struct TestRound {
   std::string summary = {};                 // "exit code 1"
   std::optional<std::uint64_t> cases = {};  // that ran; none: it wrote no JUnit report
   std::vector<std::string> failures = {};   // the first failed cases, each with its message
+  std::optional<double> value = {};         // the number that a command printed
 
   // The note's detail.
   [[nodiscard]] std::string text() const;
 };
 
+struct RecordedRound : TestRound {
+  Instant start;
+  [[nodiscard]] Instant end() const { return start + took; }
+};
+
+// By start. It throws for a note that is no round, which makes a check inconclusive.
+[[nodiscard]] std::vector<RecordedRound> rounds_of(const History& history, const std::string& test);
+
 struct PassesOptions {
   std::string test;  // "keys.smoke"
   When when = When::kAlways;
+  bool is_command = false;  // of the check `command`, which with kDuringFault may be false before a fault
+  bool only_last = false;   // it has no other round
 };
 
 // fail: a round that counts failed. inconclusive: a round did not pass before the first fault; a round that counts is

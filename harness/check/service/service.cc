@@ -1,10 +1,32 @@
 #include "harness/check/service/service.h"
 
 #include <map>
+#include <set>
 
+#include "harness/check/exemptions.h"
 #include "harness/check/service/latency.h"
+#include "harness/check/steps/step_notes.h"
+#include "harness/check/time/window_index.h"
 
 namespace chamber {
+
+namespace {
+
+// A step without a proof may have done nothing, so it excuses nothing.
+WindowIndex excusing_faults(const History& history) {
+  std::set<std::optional<std::size_t>> with_proof;
+  for (const StepNote& note : step_notes(history)) {
+    if (note.has_proof) with_proof.insert(note.fault);
+  }
+  WindowIndex windows;
+  for (const FaultRecord& fault : disturbing_records(history)) {
+    if (fault.kind != kStepKind || with_proof.contains(fault.index))
+      windows.add({fault.from, fault.to + kRecoveryMargin, ""});
+  }
+  return windows;
+}
+
+}  // namespace
 
 std::vector<Service> service_outside_faults(const History& history) {
   struct Sum {
@@ -12,8 +34,9 @@ std::vector<Service> service_outside_faults(const History& history) {
     std::vector<Duration> latencies;
   };
   std::map<std::string, Sum> sums;
-  for (const Operation* operation : operations_of(history, "", When::kNoFault, kRecoveryMargin)) {
-    if (operation->final) continue;
+  const WindowIndex faults = excusing_faults(history);
+  for (const Operation* operation : operations_of(history, "")) {
+    if (operation->final || faults.overlaps(operation->intended, operation->end)) continue;
     Sum& sum = sums[std::string(history.name(operation->workload))];
     ++sum.service.operations;
     sum.service.served += served(history, *operation) ? 1 : 0;

@@ -60,6 +60,18 @@ TEST_F(OwnActionTest, AMissingProgramIsAMistake) {
   EXPECT_THAT(ended.err, HasSubstr("web.yaml:6:"));
 }
 
+TEST_F(OwnActionTest, AFileMayHaveOnlyActionsAndChaosDrawsOneWithoutUndo) {
+  add_web("");
+  add_service("chores", "actions: {tidy: {apply: [touch, /node/run/t], proof: [rm, /node/run/t], draw: true}}\n");
+  add_web_scenario("1s", "{at: 200ms, do: chores.tidy, target: chores-0}", "{errors: web.up, never: timeout}");
+  const Ended ran = run("web", {"--set", "stack.chores=1"});
+  EXPECT_EQ(ran.code, 0) << ran.out << ran.err;
+  const Ended drawn = chamber({"chaos", "--like", "ours/web", "--set", "stack.web=3", "--set",
+                               "stack.chores={nodes: 1, tolerates: 1}", "--for", "30m", "--seed", "1", "--plan-only"});
+  ASSERT_EQ(drawn.code, 0) << drawn.out << drawn.err;
+  EXPECT_THAT(drawn.out, HasSubstr("chores.tidy chores.one\n"));
+}
+
 TEST_F(OwnActionTest, ChaosDrawsNodeFaultsAndOnlyTheOwnFaultsThatAskForIt) {
   add_web(fmt::format(
       "tests: {{smoke: {{run: ['true']}}}}\nactions:\n  drawn: {{{0}, {1}, draw: true}}\n  manual: {{{0}, {1}}}\n",

@@ -51,8 +51,8 @@ Result<Node> read_like(const std::string& like) {
 }
 
 bool is_kept_key(const std::string& key) {
-  return key == "stack" || key == "load" || key == "checks" || key == "skip_invariants" || key == "settle" ||
-         key == "timeouts";
+  return key == "stack" || key == "setup" || key == "load" || key == "checks" || key == "skip_invariants" ||
+         key == "settle" || key == "timeouts";
 }
 
 Result<void> apply_users_overrides(Node& root, const std::vector<std::string>& overrides) {

@@ -11,6 +11,7 @@
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/real_timing.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/runner/broken_parts.h"
 #include "scenarios/words/words.h"
 
@@ -136,6 +137,8 @@ std::string why_entry_refused(const AttachedPlatform& platform, const language::
 }
 
 std::string why_parts_refused(const AttachedPlatform& platform, const language::Plan& plan) {
+  if (language::has_commands(plan))
+    return "`setup`, `do: run` and the check `command` need an administrator's logins; test it with a platform file";
   for (const language::FaultEntry& fault : plan.faults) {
     if (const std::string why = why_entry_refused(platform, plan, fault); !why.empty())
       return fmt::format("{}: {}", fault.name(), why);

@@ -64,6 +64,14 @@ TEST_F(AttachFit, KeysDisksAndKubernetesNodesAreNeverTouched) {
   EXPECT_THAT(why("failover/vault-step-down", {"broken=clean_up_fails"}), testing::HasSubstr("must not attach"));
 }
 
+TEST_F(AttachFit, AScenariosOwnCommandsAreRefused) {
+  expect_refusal("{at: 1s, do: run, command: vault status}", "need an administrator's logins");
+  for (const char* const more : {"setup=[{run: vault status}]", "checks=[{command: vault status}]"}) {
+    EXPECT_THAT(why("failover/vault-step-down", {more, "fails_when.checks=[linearizable]"}),
+                testing::HasSubstr("need an administrator's logins"));
+  }
+}
+
 TEST_F(AttachFit, TheKubernetesApiIsNeverTakenAway) {
   expect_refusal("{at: 1s, do: stop_api, for: 5s}", "does not do that");
   expect_refusal("{at: 1s, do: partition, target: vault.leader, to: kubernetes.api, for: 5s}", "with a platform file");

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "fixtures/platform/data/filling.h"
+#include "fixtures/platform/operator/operator.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/registry/services.h"
 #include "fixtures/service/workloads/definitions.h"
@@ -200,10 +201,18 @@ Result<json> HostedCell::status() {
 
 Result<json> HostedCell::exec(const Message& message) {
   if (message.descriptors.size() != 3) return fail(ErrorKind::kHarness, "exec needs three descriptors");
-  const ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
+  std::string node = message.body.at("node");
+  ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
+  if (node == kOperator || node == kOperatorNode) {
+    Operator* const own = platform_->find<Operator>();
+    if (own == nullptr)
+      return fail(ErrorKind::kInput,
+                  "this cell was made without the operator's node; `chamber up --operator` makes one that has it");
+    node = kOperatorNode;
+    process = CHAMBER_TRY(own->process(node, process.arguments, Operator::Use::kByHand));
+  }
   const int code = CHAMBER_TRY(substrate_->commands().exec_interactive(
-      message.body.at("node").get<std::string>(), process,
-      {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
+      node, process, {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
   return json{{"done", true}, {"exit", code}};
 }
 

@@ -5,6 +5,7 @@
 #include "fixtures/registry/registry.h"
 #include "harness/cell/target_list.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -18,10 +19,15 @@ std::vector<std::string> components_named_in(const language::Plan& plan) {
     for (const std::string& member : targets_in(text)) names.push_back(component_named_by(member));
     if (const auto* const budget = vocabulary.budget(text)) names.push_back(budget->component);
   };
+  // A command may use any component that the scenario lists.
+  for (const language::ResolvedComponent& component : plan.stack.components) {
+    if (language::has_commands(plan) && !component.nodes.source.file().empty()) names.push_back(component.name);
+  }
   const auto add_entry = [&](const std::string& name, const document::Parameters& parameters) {
     add(name);
     for (const auto& parameter : parameters.all()) add(document::to_text(parameter.second.value));
   };
+  for (const language::SetupEntry& entry : plan.setup) add_entry("", entry.parameters);
   for (const language::LoadEntry& load : plan.load) {
     add_entry(*load.workload, load.parameters);
     if (const auto* const spec = vocabulary.workload(*load.workload)) add(spec->stores_in);

@@ -9,6 +9,7 @@
 #include "harness/cell/target_list.h"
 #include "harness/session/platform/needed_components.h"
 #include "harness/session/platform/platform_fit_nodes.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/where.h"
 #include "scenarios/words/cell_stack.h"
 #include "scenarios/words/words.h"
@@ -140,6 +141,7 @@ Scope scope_of(const TeamPlatform& platform, const language::Plan& plan) {
   };
   Scope scope{.plan = plan, .omitted_checks = {}, .faulted = {}, .omitted = {}};
   for (const language::FaultEntry& fault : plan.faults) {
+    if (language::is_step(fault) && !fault.target) continue;
     for (const std::string& name : targets_in(fault.target ? **fault.target : *fault.kind)) {
       is_other(name, "the fault " + fault.name(), scope.faulted);
     }
@@ -148,6 +150,7 @@ Scope scope_of(const TeamPlatform& platform, const language::Plan& plan) {
     return is_other(*load.workload, "the load " + *load.name(), scope.omitted);
   });
   std::erase_if(scope.plan.checks, [&](const language::CheckEntry& check) {
+    if (check.kind == language::kCommandCheck) return false;
     const auto load = std::ranges::find_if(plan.load, [&](const auto& one) { return *one.name() == *check.subject; });
     const std::string name = check.kind + " " + *check.subject;
     if (!is_other(load == plan.load.end() ? *check.subject : *load->workload, "the check " + name, scope.omitted)) {

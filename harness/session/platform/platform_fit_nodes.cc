@@ -21,6 +21,7 @@ std::int64_t tolerated_failures(const std::string& component, std::int64_t nodes
 // The first mistake, without its place; empty when there is none.
 std::string first_mistake_of(const language::Plan& plan) {
   language::Scenario scenario;
+  scenario.setup = plan.setup;
   scenario.load = plan.load;
   scenario.faults = plan.faults;
   scenario.duration = plan.duration;

@@ -12,6 +12,7 @@ namespace {
 std::set<std::string> names_used_by(const FaultEntry& fault) {
   std::set<std::string> names;
   for (const RelativeTarget& target : relative_targets_of(fault)) names.insert(target.fault);
+  names.insert(text_of(fault.parameters, "rolls_back_to"));
   for (const Located<Trigger>& trigger : triggers_of(fault)) {
     if (trigger->is_of_fault()) names.insert(trigger->subject);
     for (const RelativeTarget& target : relative_targets_in(trigger->on.value_or(""))) names.insert(target.fault);
@@ -57,8 +58,10 @@ std::vector<RelativeTarget> relative_targets_in(const std::string& target) {
 }
 
 std::vector<RelativeTarget> relative_targets_of(const FaultEntry& fault) {
-  if (!fault.target) return {};
-  return relative_targets_in(fmt::format("{}{}{}", **fault.target, kTargetSeparator, text_of(fault.parameters, "to")));
+  std::string all = text_of(fault.parameters, "on");
+  if (fault.target)
+    all += fmt::format("{0}{1}{0}{2}", kTargetSeparator, **fault.target, text_of(fault.parameters, "to"));
+  return relative_targets_in(all);
 }
 
 std::set<std::string> components_of(const Trigger& trigger, const std::vector<FaultEntry>& faults) {

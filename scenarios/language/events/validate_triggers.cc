@@ -19,6 +19,7 @@ class TriggerValidation {
     if (fault_.as) name(*fault_.as);
     if (fault_.when) event(*fault_.when, Use::kWhen);
     if (fault_.until) event(*fault_.until, Use::kUntil);
+    if (const auto* const on = fault_.parameters.find("on")) targets(to_text(**on), on->source, Use::kTarget);
     if (!fault_.target) return;
     targets(**fault_.target, fault_.target->source, Use::kTarget);
     if (const auto* const to = fault_.parameters.find("to")) targets(to_text(**to), to->source, Use::kTarget);

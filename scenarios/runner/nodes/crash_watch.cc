@@ -12,6 +12,7 @@
 #include "harness/base/eventually.h"
 #include "harness/base/secrets.h"
 #include "harness/base/utf8.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/runner/nodes/crash_log.h"
 #include "scenarios/words/words.h"
 
@@ -151,6 +152,8 @@ class CrashWatch final : public Observer {
 };
 
 PanicExcuse panic_excuse_of(const language::FaultEntry& fault) {
+  if (language::is_step(fault))
+    return language::removes_target(fault) ? PanicExcuse::kFromThenOn : PanicExcuse::kWhileItLasts;
   const language::FaultEffects effects = effects_of(*fault.kind);
   if (effects.ends_processes) return PanicExcuse::kNone;  // such as a wipe, after which the disk works
   const std::string_view occupies = effects.occupies;

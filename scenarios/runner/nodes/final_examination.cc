@@ -28,14 +28,15 @@ void record_components_of_loads(const language::Plan& plan, Recorder& recorder) 
 }
 
 FinalExamination record_final_examination(const RunRequest& request, Recorder& recorder, Duration patience,
-                                          std::set<std::string> given_up) {
+                                          std::set<std::string> given_up, std::set<std::string> removed) {
   Platform& platform = request.platform;
   request.progress("nodes", fmt::format("examining every node; an unhealthy one gets {} to recover", human(patience)));
   const auto nodes = examine_nodes(platform.substrate(), platform.components(),
                                    {.patience = patience,
                                     .given_up = std::move(given_up),
                                     .pods_may_be_removed = platform.context().deployer != nullptr,
-                                    .stop = request.stop});
+                                    .stop = request.stop,
+                                    .removed = std::move(removed)});
   if (!nodes) return {};
   std::set<std::string> healthy;
   std::vector<std::string> down;

@@ -20,6 +20,7 @@ struct FinalExamination {
 
 // Examines every node. The arguments are those of ExaminationOptions. It records nothing when the run is stopped.
 [[nodiscard]] FinalExamination record_final_examination(const RunRequest& request, Recorder& recorder,
-                                                        Duration patience, std::set<std::string> given_up);
+                                                        Duration patience, std::set<std::string> given_up,
+                                                        std::set<std::string> removed = {});
 
 }  // namespace chamber

@@ -1,0 +1,57 @@
+#include "reports/evidence/command_timelines.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <span>
+
+#include "harness/check/service/passes.h"
+#include "harness/check/steps/step_notes.h"
+
+namespace chamber {
+namespace {
+
+// A long run keeps the lowest and the highest of each group of rounds.
+std::vector<PrintedNumbers::Point> printed_points(std::span<const RecordedRound> rounds, Instant origin) {
+  constexpr std::size_t kMostGroups = 1000;
+  const std::size_t size = rounds.size() / kMostGroups + 1;
+  std::vector<PrintedNumbers::Point> points;
+  for (std::size_t first = 0; first < rounds.size(); first += size) {
+    const auto group = rounds.subspan(first, std::min(size, rounds.size() - first));
+    const auto [low, high] = std::ranges::minmax_element(group, {}, &RecordedRound::value);
+    for (auto round = group.begin(); round != group.end(); ++round) {
+      if (round == low || round == high) points.push_back({seconds(round->start - origin), round->value});
+    }
+  }
+  return points;
+}
+
+}  // namespace
+
+CommandTimelines command_timelines(const History& history, const Verdict& verdict) {
+  CommandTimelines all;
+  for (const StepNote& note : step_notes(history)) {
+    all.steps.push_back({.title = note.title(),
+                         .is_setup = !note.fault,
+                         .node = note.node,
+                         .start_s = seconds(note.start - history.origin),
+                         .took_s = seconds(note.took),
+                         .exit_code = note.exit_code,
+                         .tries = note.tries,
+                         .output = note.output});
+  }
+  for (const CheckResult& check : verdict.results) {
+    if (!check.is("command")) continue;
+    std::vector<RecordedRound> rounds;
+    try {
+      rounds = rounds_of(history, check.check);
+    } catch (const nlohmann::json::exception&) {
+      continue;  // the check is inconclusive, and says why
+    }
+    const auto has_number = [](const RecordedRound& round) { return round.value.has_value(); };
+    if (std::ranges::count_if(rounds, has_number) > 1)
+      all.numbers.push_back({check.check, printed_points(rounds, history.origin)});
+  }
+  return all;
+}
+
+}  // namespace chamber

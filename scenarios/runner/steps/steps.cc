@@ -1,0 +1,303 @@
+#include "scenarios/runner/steps/steps.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "fixtures/platform/commands/bounded_log.h"
+#include "fixtures/platform/commands/command_fault.h"
+#include "harness/base/eventually.h"
+#include "harness/base/log.h"
+#include "harness/base/secrets.h"
+#include "harness/history/notes.h"
+#include "scenarios/language/invariant.h"
+#include "scenarios/language/steps/commands.h"
+#include "scenarios/runner/fault_injection.h"
+
+namespace chamber {
+namespace {
+
+constexpr Duration kBetweenTries = std::chrono::milliseconds(250);
+constexpr Duration kOwnCommandTimeout = std::chrono::seconds(30);
+
+// Short enough for a report. The log has the rest.
+std::string last_lines_of(std::string_view output) {
+  constexpr std::size_t kMostLines = 20;
+  constexpr std::size_t kMostBytes = 200;  // of a line
+  std::vector<std::string> lines;
+  output = output.substr(0, output.find_last_not_of(" \t\r\n") + 1);
+  while (!output.empty() && lines.size() < kMostLines) {
+    const std::size_t start = output.rfind('\n') + 1;
+    lines.insert(lines.begin(), printable(output.substr(start), kMostBytes));
+    output = output.substr(0, std::max<std::size_t>(start, 1) - 1);
+  }
+  return fmt::format("{}{}", output.empty() ? "" : "…\n", fmt::join(lines, "\n"));
+}
+
+std::optional<language::Located<std::string>> command_under(const document::Parameters& keys, const char* key) {
+  const auto* const value = keys.find(key);
+  if (value == nullptr) return std::nullopt;
+  return language::Located<std::string>{document::to_text(value->value), value->source};
+}
+
+std::map<std::string, std::string> target_variables(Substrate& substrate, const std::vector<std::string>& targets) {
+  std::map<std::string, std::string> variables{{"TARGET_NODES", fmt::format("{}", fmt::join(targets, " "))}};
+  if (substrate.pods() == nullptr) return variables;
+  std::vector<std::string> pods;
+  for (const std::string& name : targets) {
+    const NodeSpec& node = *std::ranges::find(substrate.nodes(), name, &NodeSpec::name);
+    pods.push_back(node.found ? node.found->name : name);
+  }
+  variables["TARGET_PODS"] = fmt::format("{}", fmt::join(pods, " "));
+  return variables;
+}
+
+}  // namespace
+
+PlannedCommand::PlannedCommand(language::Located<std::string> command, const document::Parameters& keys)
+    : text(std::move(command)),
+      timeout(keys.get<Duration>("timeout").value_or(kOwnCommandTimeout)),
+      retry_for(keys.get<Duration>("retry_for").value_or(Duration::zero())) {}
+
+Result<std::unique_ptr<Steps>> Steps::start(const RunRequest& request) {
+  Operator* const node = request.platform.find<Operator>();
+  if (node == nullptr) {
+    return fail(ErrorKind::kHarness,
+                "not run: this cell was made without the operator's node, which runs commands; `chamber up` with this "
+                "scenario or with --operator makes one that has it");
+  }
+  std::unique_ptr<Steps> steps(new Steps(request, *node));
+  CHAMBER_CHECK(node->begin_run(Deadline::in(kOwnCommandTimeout)));
+  CHAMBER_CHECK(steps->require_programs());
+  CHAMBER_CHECK(steps->run_setup());
+  return steps;
+}
+
+Steps::~Steps() {
+  if (const Result<void> ended = operator_.end_run(); !ended) log::error("{}", ended.error().message());
+}
+
+Result<void> Steps::run_setup() {
+  for (const language::SetupEntry& entry : request_.plan.setup) {
+    const std::string name = language::start_of_command(*entry.run);
+    for (const std::string& node : CHAMBER_TRY(nodes_of(entry.parameters, name).context(entry.run.source.text()))) {
+      const CommandRun done =
+          CHAMBER_TRY(run_noted({entry.run, entry.parameters}, {.step = name, .node = node}, request_.stop));
+      if (done.exit_code == 0) continue;
+      return fail(ErrorKind::kInput, "{}: the setup command {}, so nothing was tested; {}", entry.run.source.text(),
+                  done.exit_code ? fmt::format("exited with code {}", *done.exit_code) : "timed out",
+                  done.output.empty() ? "it printed nothing" : "it printed:\n" + last_lines_of(done.output));
+    }
+  }
+  if (!request_.plan.setup.empty()) look_at_logins("the setup", Instant());
+  return {};
+}
+
+// Only the first word of a command can be known without running it.
+Result<void> Steps::require_programs() {
+  std::map<std::string, document::Source> programs;
+  for (const language::WrittenCommand& command : language::commands_in(request_.plan)) {
+    const std::string program = command.program();
+    // An earlier step may write a script.
+    const bool may_come_later =
+        program.find('/') != std::string::npos && (program.starts_with('/') || !operator_.has_project());
+    if (command.on.empty() && !program.empty() && !may_come_later) programs.emplace(program, command.text.source);
+  }
+  if (programs.empty()) return {};
+  std::vector<std::string> arguments{"/bin/sh", "-c", R"(for p; do command -v "$p" >/dev/null || echo "$p"; done)",
+                                     "sh"};
+  for (const auto& [program, place] : programs) arguments.push_back(program);
+  const ProcessSpec process = CHAMBER_TRY(operator_.process(kOperatorNode, arguments, Operator::Use::kRun));
+  const CommandRun looked = CHAMBER_TRY(run_in_node(request_.platform.substrate(), kOperatorNode, process,
+                                                    {Deadline::in(kOwnCommandTimeout), request_.stop, true}));
+  if (looked.exit_code != 0) return fail(ErrorKind::kHarness, "looking for the programs: {}", looked.summary());
+  const auto missing = programs.find(looked.printed.substr(0, looked.printed.find('\n')));
+  if (missing == programs.end()) return {};
+  return tl::unexpected(
+      missing_program(missing->second, "the operator's node has no program " + document::quote(missing->first)));
+}
+
+Error Steps::missing_program(const document::Source& place, const std::string& what) const {
+  return {
+      ErrorKind::kInput,
+      fmt::format("{}: {}; use a program of the stack's servers, or an executable file of the project{}", place.text(),
+                  what, operator_.has_project() ? "" : ", which is the directory that contains .chamber")};
+}
+
+void Steps::record_into(Recorder& recorder) {
+  recorder_ = &recorder;
+  // The history begins after the setup.
+  for (const StepNote& note : notes_) recorder.event(EventKind::kNote, kStepNote, note.text());
+}
+
+Result<std::vector<std::string>> Steps::nodes_of(const document::Parameters& keys, const std::string& name) {
+  const std::string on = language::text_of(keys, "on");
+  if (on.empty()) return std::vector<std::string>{kOperatorNode};
+  Random random = Random(*request_.plan.seed).fork(name);
+  return resolve_target(on, target_context(request_.platform), random);
+}
+
+Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::string& node,
+                                   const std::stop_token& stop) {
+  Substrate& substrate = request_.platform.substrate();
+  ProcessSpec process = CHAMBER_TRY(operator_.process(node, {"/bin/sh", "-ec", *command.text}, Operator::Use::kRun));
+  process.environment.insert(command.variables.begin(), command.variables.end());
+  CommandOptions options{Deadline::in(command.timeout), stop, true};
+  if (command.may_leave_processes) {
+    options.keep_open = [this](Fd pipe) {
+      const std::lock_guard lock(mutex_);
+      background_pipes_.push_back(std::move(pipe));
+    };
+  }
+  const std::string when =
+      recorder_ == nullptr ? "setup" : fmt::format("{:.3f}s", seconds(now() - recorder_->origin()));
+  CommandRun done = CHAMBER_TRY(run_in_node(substrate, node, std::move(process), options));
+  const std::lock_guard lock(mutex_);
+  CHAMBER_CHECK(
+      append_to_log(substrate.log_path(kOperatorNode, "steps"),
+                    fmt::format("--- {} on {}: {}: {}\n{}{}", when, node, language::start_of_command(*command.text),
+                                done.exit_code ? fmt::format("exit code {}", *done.exit_code) : "timed out",
+                                done.output, done.output.empty() || done.output.ends_with('\n') ? "" : "\n")));
+  return done;
+}
+
+Result<CommandRun> Steps::run(const PlannedCommand& command, const std::string& node, const std::stop_token& stop,
+                              int* tries) {
+  constexpr int kCannotExecute = 126;
+  constexpr int kNotFound = 127;
+  const Deadline last_try = Deadline::in(command.retry_for);
+  for (int count = 1;; ++count) {
+    if (tries != nullptr) *tries = count;
+    CommandRun done = CHAMBER_TRY(try_once(command, node, stop));
+    if (done.exit_code == kCannotExecute || done.exit_code == kNotFound) {
+      const Error error =
+          missing_program(command.text.source, fmt::format("a program cannot be run on {}: {}", node, done.summary()));
+      const std::lock_guard lock(mutex_);
+      if (programs_found_) programs_found_ = tl::unexpected(error);
+      return tl::unexpected(error);
+    }
+    const bool is_good = command.is_good ? command.is_good(done) : done.exit_code == 0;
+    if (is_good || last_try.expired() || !sleep_until(last_try.within(kBetweenTries).at(), request_.stop)) return done;
+  }
+}
+
+Result<CommandRun> Steps::run_noted(const PlannedCommand& command, StepNote note, const std::stop_token& stop) {
+  note.start = now();
+  CommandRun done = CHAMBER_TRY(run(command, note.node, stop, &note.tries));
+  note.took = now() - note.start;
+  note.exit_code = done.exit_code;
+  note.summary = done.summary() + (done.exit_code ? "" : "; the limit is " + human(command.timeout));
+  note.output = last_lines_of(done.output);
+  if (recorder_ != nullptr) recorder_->event(EventKind::kNote, kStepNote, note.text(), note.start);
+  const std::lock_guard lock(mutex_);
+  if (!note.fault) request_.progress("setup", fmt::format("{}: {}", note.step, note.summary));
+  notes_.push_back(std::move(note));
+  return done;
+}
+
+// chamber stands in for a supervisor. It leaves a running server as the step left it, such as sealed.
+std::vector<std::string> Steps::stopped_among(std::vector<std::string> nodes) const {
+  const Substrate& substrate = request_.platform.substrate();
+  std::erase_if(nodes, [&](const std::string& name) {
+    const NodeSpec& node = *std::ranges::find(substrate.nodes(), name, &NodeSpec::name);
+    return node.processes.empty() || substrate.processes().state(name, node.processes.front().name).running;
+  });
+  return nodes;
+}
+
+std::unique_ptr<Fault> Steps::make_step(std::size_t index, const std::vector<std::string>& targets,
+                                        std::vector<std::string> on) {
+  const language::FaultEntry& entry = request_.plan.faults[index];
+  const auto command = [&](const char* key) -> FaultCommand {
+    const auto text = command_under(entry.parameters, key);
+    if (!text) return {};
+    PlannedCommand planned(*text, entry.parameters);
+    planned.variables = target_variables(request_.platform.substrate(), targets);
+    FaultCommand made{key, text->source.text()};
+    if (made.key == "proof") {
+      planned.retry_for = {};
+      planned.may_leave_processes = false;
+      made.run = [this, planned](const std::string& node, const std::stop_token& stop) {
+        return run(planned, node, stop);
+      };
+      return made;
+    }
+    const StepNote common{.fault = index,
+                          .step = language::step_name(entry),
+                          .is_undo = made.key == "undo",
+                          .has_proof = entry.parameters.find("proof") != nullptr};
+    made.run = [this, planned, common](const std::string& node, const std::stop_token& stop) {
+      StepNote note = common;
+      note.node = node;
+      return run_noted(planned, std::move(note), stop);
+    };
+    return made;
+  };
+  if (on.empty()) on = {kOperatorNode};
+  return make_command_fault(
+      {.description = fmt::format("{} {}", language::kStep, language::step_name(entry)),
+       .nodes = std::move(on),
+       .apply = command("command"),
+       .proof = command("proof"),
+       .undo = command("undo"),
+       .proof_within = PlannedCommand({}, entry.parameters).timeout,
+       .stop = request_.stop,
+       .failed_apply = ErrorKind::kUnavailable,
+       .restarted = [this, expected = language::removes_target(entry) ? std::vector<std::string>() : targets] {
+         return stopped_among(expected);
+       }});
+}
+
+void Steps::step_ended(std::size_t index, const std::vector<std::string>& targets) {
+  std::unique_lock lock(mutex_);
+  std::vector<StepNote> own = notes_;
+  std::erase_if(own, [index](const StepNote& note) { return note.fault != index; });
+  if (own.empty() || request_.stop.stop_requested()) return;
+  if (language::removes_target(request_.plan.faults[index]) && std::ranges::all_of(own, &StepNote::has_succeeded)) {
+    removed_.insert(targets.begin(), targets.end());
+    // The end of the fault that killed it must not bring it back.
+    HeldProcesses& processes = request_.platform.substrate().processes();
+    for (const std::string& node : targets) {
+      if (processes.is_held(node)) processes.hold(node);
+    }
+  }
+  lock.unlock();
+  look_at_logins(own.front().title(), own.front().start);
+}
+
+void Steps::look_at_logins(const std::string& cause, Instant since) {
+  for (const Definition& definition : request_.platform.definitions()) {
+    const std::string& component = definition.spec.name;
+    const auto refused_login = definition.for_operator.refused_login;
+    if (refused_login == nullptr || request_.platform.component_of(component) == nullptr) continue;
+    const std::string answer = printable(refused_login(request_.platform), 200);
+    const std::lock_guard lock(mutex_);
+    if (answer.empty()) {
+      lost_logins_.erase(component);
+    } else {
+      const std::string why = fmt::format("{} took away chamber's own login to {}: {}", cause, component, answer);
+      lost_logins_.try_emplace(component, LostLoginNote{component, why, since});
+    }
+  }
+}
+
+Result<void> Steps::finish() {
+  std::unique_lock lock(mutex_);
+  CHAMBER_CHECK(programs_found_);
+  if (notes_.empty() || request_.stop.stop_requested()) return {};
+  const Instant first = notes_.front().start;
+  lock.unlock();
+  // A server may not have answered right after the step.
+  look_at_logins("a command", first);
+  lock.lock();
+  for (const auto& [component, lost] : lost_logins_)
+    recorder_->event(EventKind::kNote, lost.subject(), lost.why, std::max(lost.since, recorder_->origin()));
+  return {};
+}
+
+std::set<std::string> Steps::removed() const {
+  const std::lock_guard lock(mutex_);
+  return removed_;
+}
+
+}  // namespace chamber

@@ -1,0 +1,85 @@
+// Runs the commands of one run on the operator's node: `setup`, the steps among the faults, and `command` checks.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "fixtures/platform/commands/command_run.h"
+#include "fixtures/platform/operator/operator.h"
+#include "harness/check/steps/step_notes.h"
+#include "scenarios/runner/runner.h"
+
+namespace chamber {
+
+// A command of the plan, with the keys that say how it runs.
+struct PlannedCommand {
+  PlannedCommand(language::Located<std::string> command, const document::Parameters& keys);
+
+  language::Located<std::string> text;
+  Duration timeout;
+  Duration retry_for;
+  std::map<std::string, std::string> variables = {};
+  // Whether a try needs no other. Null: its exit code is 0.
+  std::function<bool(const CommandRun&)> is_good = nullptr;
+  bool may_leave_processes = true;  // in the background, until the run ends
+};
+
+// Any thread, unless a function says otherwise.
+class Steps {
+ public:
+  // Runs `setup`. kInput when one of its commands fails, or when any command begins with a missing program.
+  [[nodiscard]] static Result<std::unique_ptr<Steps>> start(const RunRequest& request);
+  Steps(const Steps&) = delete;
+  Steps& operator=(const Steps&) = delete;
+  // Kills the processes that the commands have left.
+  ~Steps();
+
+  // Once, before the load. The recorder must outlive every later call.
+  void record_into(Recorder& recorder);
+
+  // The step with this index in the plan's faults. Without `on` it runs on the operator's node.
+  [[nodiscard]] std::unique_ptr<Fault> make_step(std::size_t index, const std::vector<std::string>& targets,
+                                                 std::vector<std::string> on);
+  // After that fault has ended.
+  void step_ended(std::size_t index, const std::vector<std::string>& targets);
+  // After all faults have ended. kInput if a step did not find its program.
+  Result<void> finish();
+
+  // The nodes that steps have removed from their clusters so far.
+  [[nodiscard]] std::set<std::string> removed() const;
+  [[nodiscard]] const std::string& mark() const { return operator_.mark(); }
+
+  // The nodes of `on` now, or the operator's.
+  [[nodiscard]] Result<std::vector<std::string>> nodes_of(const document::Parameters& keys, const std::string& name);
+  // Returns the last try. kInput if its program is missing.
+  [[nodiscard]] Result<CommandRun> run(const PlannedCommand& command, const std::string& node,
+                                       const std::stop_token& stop, int* tries = nullptr);
+
+ private:
+  Steps(const RunRequest& request, Operator& node) : request_(request), operator_(node) {}
+
+  Result<void> run_setup();
+  Result<void> require_programs();
+  Result<CommandRun> try_once(const PlannedCommand& command, const std::string& node, const std::stop_token& stop);
+  // run(), with `note` completed and recorded.
+  Result<CommandRun> run_noted(const PlannedCommand& command, StepNote note, const std::stop_token& stop);
+  [[nodiscard]] Error missing_program(const document::Source& place, const std::string& what) const;
+  [[nodiscard]] std::vector<std::string> stopped_among(std::vector<std::string> nodes) const;
+  void look_at_logins(const std::string& cause, Instant since);
+
+  const RunRequest& request_;
+  Operator& operator_;
+  Recorder* recorder_ = nullptr;
+  mutable std::mutex mutex_;  // for what follows, and the log
+  std::vector<StepNote> notes_;
+  std::set<std::string> removed_;
+  std::map<std::string, LostLoginNote> lost_logins_;  // by component
+  std::vector<Fd> background_pipes_;
+  Result<void> programs_found_;
+};
+
+}  // namespace chamber
