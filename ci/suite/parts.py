@@ -45,6 +45,7 @@ FAMILIES = {
     "seal": (("seal",), 1, 1),
     "rotation": (("rotation",), 1, 1),
     "recovery": (("recovery",), 1, 1),
+    "runbooks": (("runbooks",), 1, 1),
     "deployment": (("deployment",), 1, 2),
     "latency": (("latency", "observability"), 1, 1),
     "security": (("security", "single-node", "phases"), 1, 1),
