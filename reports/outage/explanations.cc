@@ -1,6 +1,9 @@
 #include "reports/outage/explanations.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "reports/format/figures.h"
@@ -347,6 +350,28 @@ std::int64_t spare_nodes_of(const RunEvidence& run, const language::ResolvedComp
   return spec != nullptr && spec->tolerates ? spec->tolerates(*component.nodes) : *component.nodes - 1;
 }
 
+// Names all faults that took nodes away at that moment, and counts the nodes that they left.
+void describe_missing_nodes(const RunEvidence& run, const language::ResolvedComponent& component,
+                            const std::vector<std::string>& faults, std::int64_t away, OutagePart& part) {
+  const std::int64_t all = *component.nodes;
+  if (all == 1) {
+    part.evidence += fmt::format("; {} has only one node", component.name);
+    return;
+  }
+  const auto word = [](std::int64_t number) {
+    constexpr std::array kWords = {"none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"};
+    return number < std::ssize(kWords) ? kWords.at(static_cast<std::size_t>(number)) : std::to_string(number);
+  };
+  const bool votes = std::ranges::any_of(run.failovers.at(component.name), &FailoverSteps::needs_majority);
+  const std::int64_t needed = all - spare_nodes_of(run, component);
+  part.evidence += fmt::format("; with \"{}\", {} of {} {} {} up; {} {} needed", fmt::join(faults, "\" and \""),
+                               word(all - away), word(all), votes ? "voters" : "nodes",
+                               all - away <= 1 ? "was" : "were", word(needed), needed == 1 ? "is" : "are");
+  part.next = fmt::format("Bring a node of {} back sooner, or add nodes.", component.name);
+  if (votes && faults.size() > 1)
+    part.next = "If a voter is gone for good, remove it from the cluster: it still counts toward the majority.";
+}
+
 }  // namespace
 
 OutageExplanation::OutageExplanation(Rank its_rank, OutagePhase phase, const Milestone& from, const Milestone& until)
@@ -379,20 +404,26 @@ std::vector<OutageExplanation> explain_missing_nodes(const RunEvidence& run,
   const std::int64_t spare = spare_nodes_of(run, component);
   std::vector<OutageExplanation> found;
   const Milestone* from = nullptr;
+  std::vector<std::string> causes;
+  std::int64_t away_at_first = 0;
   for (const Milestone& change : changes) {
-    std::set<std::string> away;
+    std::set<std::string> nodes;
+    std::vector<std::string> in_place;
     for (const RunEvidence::Fault* fault : faults) {
-      if (fault->start_s <= change.at_s && change.at_s < fault->undo_s)
-        away.insert(fault->nodes.begin(), fault->nodes.end());
+      if (change.at_s < fault->start_s || change.at_s >= fault->undo_s) continue;
+      nodes.insert(fault->nodes.begin(), fault->nodes.end());
+      in_place.push_back(fault->name);
     }
-    const bool are_too_few =
-        std::ranges::count_if(away, [&](const std::string& node) { return is_node_of(node, component.name); }) > spare;
-    if (are_too_few && from == nullptr) from = &change;
-    if (are_too_few || from == nullptr) continue;
-    OutagePart& part =
-        found.emplace_back(OutageExplanation::Rank::kTooFewNodes, OutagePhase::kFault, *from, change).part;
-    part.evidence +=
-        fmt::format("; {} {}", component.name, *component.nodes == 1 ? "has only one node" : "had too few nodes left");
+    const std::int64_t away =
+        std::ranges::count_if(nodes, [&](const std::string& node) { return is_node_of(node, component.name); });
+    if (away > spare && from == nullptr) {
+      from = &change;
+      causes = std::move(in_place);
+      away_at_first = away;
+    }
+    if (away > spare || from == nullptr) continue;
+    found.emplace_back(OutageExplanation::Rank::kTooFewNodes, OutagePhase::kFault, *from, change);
+    describe_missing_nodes(run, component, causes, away_at_first, found.back().part);
     from = nullptr;
   }
   return found;

@@ -92,7 +92,7 @@ OutagePart part_of_piece(const RunEvidence& run, const LoadOutage& outage, const
   // The warning that tells most, such as a failed health check, can come just before the first request fails.
   OutagePart period = part;
   if (piece.start_s == outage.start_s) period.start_s -= kOrderSlackS;
-  part.warnings = warnings_during(run, period, components, is_explained ? piece.explanation->node : "");
+  part.warnings = warnings_during(run, period, outage.start_s, components, is_explained ? piece.explanation->node : "");
   return part;
 }
 

@@ -63,6 +63,8 @@ struct RunEvidence {
   std::map<std::string, std::vector<RoleChange>> roles;         // each by time
   std::vector<LogLine> lines;                                   // those that may mark a step, by time
   std::vector<LoggedWarning> warnings;                          // by time; their source is a node
+  std::vector<LoggedWarning> ordinary_lines;                    // likewise, of the faults' targets
+  std::vector<std::string> provoked_texts;                      // of the lines that the run's own requests cause
 
   // The load's own component, then those that its requests depend on, the nearest first.
   [[nodiscard]] std::vector<std::string> components_of(const language::LoadEntry& load) const;

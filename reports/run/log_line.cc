@@ -65,6 +65,7 @@ std::optional<LogStamp> stamp_at_start(std::string_view text) {
 
 constexpr std::array<std::string_view, 7> kWarningLevels = {"WARN",     "ERROR",      "FATAL",    "PANIC",
                                                             "CRITICAL", "level=warn", "level=err"};
+constexpr std::array<std::string_view, 4> kOrdinaryLevels = {"INFO", "LOG: ", "level=info", ":\"info\""};
 
 // Vault, etcd and CloudNativePG, which wraps PostgreSQL's lines in "record".
 std::string message_of_json(const nlohmann::json& line) {
@@ -81,6 +82,9 @@ std::string message_of_json(const nlohmann::json& line) {
 std::string_view message_of_text(std::string_view line) {
   std::size_t skipped = kNowhere;
   for (const std::string_view level : kWarningLevels) skipped = std::min(skipped, line.find(level));
+  for (const std::string_view level : kOrdinaryLevels) {
+    if (skipped == kNowhere) skipped = line.find(level);
+  }
   if (skipped == kNowhere && !stamp_at_start(line)) return line;
   const std::size_t start = line.find_first_not_of(' ', line.find(' ', skipped == kNowhere ? 0 : skipped));
   return line.substr(std::min(start, line.size()));
@@ -93,6 +97,11 @@ bool reads_as_warning(std::string_view line) {
                                                        " is DOWN"};
   const auto is_in_line = [&](std::string_view text) { return line.find(text) != kNowhere; };
   return std::ranges::any_of(kWarningLevels, is_in_line) || std::ranges::any_of(kOthers, is_in_line);
+}
+
+bool reads_as_information(std::string_view line) {
+  const auto is_in_line = [&](std::string_view text) { return line.find(text) != kNowhere; };
+  return std::ranges::any_of(kOrdinaryLevels, is_in_line) && !reads_as_warning(line);
 }
 
 std::string warning_message(std::string_view line) {

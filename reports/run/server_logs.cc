@@ -205,7 +205,8 @@ std::string quoted_warning(const LoggedWarning& warning) {
 }
 
 FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
-                             const std::string& origin_wall, double until_s, const std::vector<std::string>& wanted) {
+                             const std::string& origin_wall, double until_s, const std::vector<std::string>& wanted,
+                             const std::set<std::string>& nodes) {
   const std::optional<LogStamp> origin = log_stamp(origin_wall);
   if (!origin) return {};
   const LogPeriod period = log_period(record, *origin, 0, until_s);
@@ -213,7 +214,9 @@ FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecor
   for (const std::filesystem::path& path : log_paths(folder / "logs")) {
     const std::string source = path.stem().string();
     const bool may_quote = is_free_of_secrets(record, path);
+    const bool wants_ordinary = may_quote && nodes.contains(source.substr(0, source.find('.')));
     WarningCollector warnings(found.warnings);
+    WarningCollector ordinary(found.ordinary);
     std::ifstream file(path, std::ios::binary);
     std::optional<double> zone;
     for (std::string line; std::getline(file, line);) {
@@ -222,10 +225,12 @@ FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecor
       if (std::ranges::any_of(wanted, [&](const std::string& text) { return line.find(text) != std::string::npos; }))
         found.wanted.push_back({*at - period.origin, source, line});
       if (may_quote && reads_as_warning(line)) warnings.add(*at - period.origin, source, line);
+      if (wants_ordinary && reads_as_information(line)) ordinary.add(*at - period.origin, source, line);
     }
   }
   std::ranges::stable_sort(found.wanted, {}, &ServerLogs::Line::at_s);
   std::ranges::stable_sort(found.warnings, {}, &LoggedWarning::at_s);
+  std::ranges::stable_sort(found.ordinary, {}, &LoggedWarning::at_s);
   return found;
 }
 

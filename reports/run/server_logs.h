@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,15 +46,17 @@ struct LoggedWarning {
 // Its message, redacted and shortened. That is too slow to do for each line of a long run.
 [[nodiscard]] std::string quoted_warning(const LoggedWarning& warning);
 
-// Both by time.
+// Each by time.
 struct FoundLogLines {
   std::vector<ServerLogs::Line> wanted;  // not redacted, so they must not be shown
   std::vector<LoggedWarning> warnings;   // only from files that may be quoted
+  std::vector<LoggedWarning> ordinary;   // likewise
 };
 
-// The warnings up to `until_s`, and the lines that contain one of the texts.
+// The warnings up to `until_s`, the lines that contain one of the texts, and the ordinary lines of `nodes`.
 [[nodiscard]] FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecord& record,
                                            const std::string& origin_wall, double until_s,
-                                           const std::vector<std::string>& wanted);
+                                           const std::vector<std::string>& wanted,
+                                           const std::set<std::string>& nodes = {});
 
 }  // namespace chamber

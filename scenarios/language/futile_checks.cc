@@ -76,6 +76,15 @@ std::string why_no_lag_is_measured(const CheckEntry& check, const Scenario& scen
                                     : "the load is not longer than `at_most`; raise `duration`, or lower `at_most`";
 }
 
+std::string why_no_disk_is_measured(const CheckEntry& check, const Vocabulary& vocabulary) {
+  std::vector<std::string> able;
+  for (const ComponentSpec& component : vocabulary.components) {
+    if (component.has_volume || component.has_data_directory) able.push_back(component.name);
+  }
+  if (std::ranges::count(able, *check.subject) > 0) return "";
+  return fmt::format("its nodes have no volume; use one of {}", fmt::join(able, ", "));
+}
+
 std::string why_no_operation_counts(const CheckEntry& check, const Scenario& scenario) {
   if (text_of(check.parameters, "when") == "fault" && scenario.faults.empty())
     return "it has `when: fault`, and the scenario has no fault; add one, or remove `when`";
@@ -96,6 +105,7 @@ std::string why_futile(const CheckEntry& check, const Scenario& scenario, const 
   const bool has_fixed_times = !*scenario.within_tolerance && std::ranges::none_of(scenario.faults, has_open_time);
   if (check.kind == "upheld") return why_nothing_is_upheld(check, scenario, vocabulary);
   if (check.kind == "replication_lag") return why_no_lag_is_measured(check, scenario, vocabulary);
+  if (check.kind == "disk_use") return why_no_disk_is_measured(check, vocabulary);
   if (check.kind == "lost_since") return why_no_loss_is_measured(check, scenario, has_fixed_times);
   if (check.kind == "roles_changed" &&
       check.parameters.get<std::int64_t>("times").value_or(1) > std::ssize(scenario.faults))

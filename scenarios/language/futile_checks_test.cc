@@ -10,7 +10,8 @@ namespace {
 
 std::string refusal_of_check(const std::string& check, const std::string& faults) {
   const std::string text = fmt::format(
-      "name: x\nabout: It works.\nstack: {{vault: 3, redis: 1}}\nduration: 20s\nchecks: [{{{}}}]\nfaults: [{}]\n"
+      "name: x\nabout: It works.\nstack: {{vault: 3, redis: 1, loadbalancer: 1, mail: 1}}\nduration: 20s\n"
+      "checks: [{{{}}}]\nfaults: [{}]\n"
       "load: [{{workload: redis.append, rate: 20/s}}, {{workload: vault.register, rate: 20/s, reads: 100%}}]\n",
       check, faults);
   const auto plan = make_plan({.file = "x.yaml", .text = text}, standard_vocabulary());
@@ -37,6 +38,8 @@ TEST(FutileChecks, AreRefusedWithTheirPlaceAndReason) {
       {"roles_changed: vault.leader, times: 2", kill, "fewer faults"},
       {"availability: redis.append, at_least: 99%, when: fault", "", "has no fault"},
       {"outage: vault.register, at_most: 1s, what: writes", "", "only reads"},
+      {"disk_use: loadbalancer, at_most: 20MiB", "", "its nodes have no volume"},
+      {"errors: vault.register, never: conflict", "", "counts as an answer"},
       {"throughput: redis.append, at_least: 1/s, over: 30s", "", "shorter than `over`"},
       {"staleness: redis.append, at_most: 1m", "", "so short a load"}};
   for (const auto& [check, faults, reason] : cases) {
@@ -45,6 +48,7 @@ TEST(FutileChecks, AreRefusedWithTheirPlaceAndReason) {
         << check;
   }
   EXPECT_EQ(refusal_of_check("lost_since: redis.append, at_most: 2s, by: kill", kill), "");
+  EXPECT_EQ(refusal_of_check("disk_use: mail, at_most: 20MiB", ""), "");
   EXPECT_EQ(refusal_of_check("refused: redis.append, after: 5s", kill), "");
   EXPECT_EQ(refusal_of_check("served_again: redis.append, within: 9s", kill), "");
   EXPECT_EQ(refusal_of_check("upheld: vault.rekey",

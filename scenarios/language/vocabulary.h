@@ -111,6 +111,7 @@ struct ComponentSpec {
   DetectionCycle (*cycle)(const Parameters& settings) = nullptr;
   bool tells_lag = false;                           // it has a lag_observer(), which the check `replication_lag` needs
   std::map<std::string, std::uint16_t> ports = {};  // all of its nodes' ports, by name; empty: not known in advance
+  bool has_data_directory = false;                  // for the check `disk_use`, although `wipe` does not apply
 };
 
 struct TargetSpec {

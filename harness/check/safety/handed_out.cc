@@ -1,6 +1,6 @@
 #include "harness/check/safety/handed_out.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -82,6 +82,11 @@ class HandedOut {
     return unknown_until && *unknown_until > accepted_from;
   }
 
+  [[nodiscard]] bool is_accepted_after(const Item& item, const Operation& refusal) const {
+    return std::ranges::any_of(item.uses,
+                               [&](const Operation* use) { return accepted(*use) && use->start > refusal.start; });
+  }
+
   void judge_item(std::int64_t number, const Item& item) {
     ++issued_;
     const bool revoked = item.revoked != kNever;
@@ -89,7 +94,8 @@ class HandedOut {
     bool answered = false;
     bool alive = false;  // tried while it had to be taken
     bool dead = false;
-    const Operation* late = nullptr;  // the last acceptance after the acknowledged revocation
+    const Operation* late = nullptr;   // the last acceptance after the acknowledged revocation
+    const Operation* ended = nullptr;  // the first of the excused refusals that no acceptance followed
     for (const Operation* use : item.uses) {
       if (!accepted(*use) && !refused(*use)) continue;
       ++result_.operations;
@@ -103,12 +109,17 @@ class HandedOut {
         evidence(dead_, fmt::format("{} {} was never revoked and is refused: issued by {}; refused by {}",
                                     options_.what, number, history_.describe(*item.issue), history_.describe(*use)));
       }
+      if (must_live && refused(*use) && ended == nullptr && !is_accepted_after(item, *use)) ended = use;
       if (accepted(*use) && revoked && use->start > item.revoked && (late == nullptr || use->start > late->start)) {
         late = use;
       }
     }
     alive_ += alive ? 1 : 0;
-    in_doubt_ += is_in_doubt(item, kNever) ? 1 : 0;
+    if (ended != nullptr && !dead) {
+      ended_.push_back({{"refused: ", ended}, {"issued: ", item.issue}});
+    } else if (is_in_doubt(item, kNever)) {
+      ++in_doubt_;
+    }
     // Between the two an attempt to revoke whose outcome is not known: either answer is right.
     if (!answered && (revoked || item.revoking == kNever) && !dead) unanswered_.push_back(number);
     if (late != nullptr) judge_late(number, item, *late);
@@ -133,11 +144,29 @@ class HandedOut {
     add_finding(result_, std::move(line));
   }
 
+  // Only what happened.
+  void describe_violations() {
+    std::vector<std::string> wrong;
+    const auto count = [&](std::uint64_t some, std::uint64_t all, const char* which) {
+      return fmt::format("{} of {} {}{}s {}", some, all, which, options_.what, some == 1 ? "was" : "were");
+    };
+    if (dead_ > 0) wrong.push_back(count(dead_, issued_, "") + " refused without a revocation");
+    if (undead_ > 0) wrong.push_back(count(undead_, revoked_, "revoked ") + " still accepted");
+    for (Violation& violation : result_.violations) violation.detail = fmt::to_string(fmt::join(wrong, ", and "));
+    if (ended_.empty()) return;
+    const std::string text =
+        fmt::format("{} of {} logins ended after a refresh without an answer", ended_.size(), issued_);
+    for (const std::vector<QuotedOperation>& operations : ended_)
+      report_violation(result_, ViolationClass::kErrors, history_, operations).detail = text;
+    result_.summary += "; " + text;
+  }
+
   void conclude() {
     result_.summary = fmt::format(
         "{} {}s issued, {} used before their revocation, {} revoked, {} answers: {} refused that were never revoked, "
         "{} accepted more than {} after their revocation",
         issued_, options_.what, alive_, revoked_, result_.operations, dead_, undead_, human(options_.bound));
+    describe_violations();
     if (in_doubt_ > 0)
       result_.summary += fmt::format("; {} may be refused after a refresh with an unknown outcome", in_doubt_);
     if (revoked_ > 0) {
@@ -148,7 +177,7 @@ class HandedOut {
                               options_.source,
                               true};
     }
-    if (dead_ + undead_ > 0) {
+    if (dead_ + undead_ > 0 || (options_.strict && !ended_.empty())) {
       result_.judgement = Judgement::kFail;
     } else if (issued_ == 0) {
       result_.summary = fmt::format("no {} was issued", options_.what);
@@ -171,6 +200,7 @@ class HandedOut {
   std::vector<Window> exempt_;
   std::map<std::int64_t, Item> items_;
   std::vector<std::int64_t> unanswered_;
+  std::vector<std::vector<QuotedOperation>> ended_;
   std::uint64_t issued_ = 0;
   std::uint64_t alive_ = 0;
   std::uint64_t revoked_ = 0;

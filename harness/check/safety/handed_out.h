@@ -28,6 +28,7 @@ struct HandedOutOptions {
   std::optional<Duration> grace_after_faults = {};  // `bound` is suspended during each fault, and this long after it
   // As with a refresh token. After a use with an unknown outcome, a refusal is right until a use is accepted.
   bool use_replaces = false;
+  bool strict = false;  // it fails if such a refusal is the end of a login; otherwise that is only reported
 };
 
 // Inconclusive when nothing was handed out or revoked, nothing was tried, no more than half of what was handed out was

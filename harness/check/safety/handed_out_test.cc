@@ -54,6 +54,34 @@ TEST_F(HandedOutTest, AnUnansweredRefreshExcusesRefusalsUntilTheNextRefresh) {
   EXPECT_EQ(check_handed_out(builder_.history(), refreshed).judgement, Judgement::kFail);
 }
 
+TEST_F(HandedOutTest, ALoginThatEndsAfterAnUnansweredRefreshIsCountedAndFailsAStrictCheck) {
+  HandedOutOptions refreshed = kHandedOut;
+  refreshed.use_replaces = true;
+  for (const std::int64_t login : {2, 3}) add(Function::kIssue, login, 0, 10);
+  for (const std::int64_t login : {1, 2, 3}) use(login, 20, true);
+  for (const std::int64_t login : {1, 2}) {
+    add(Function::kUse, login, 30, 40, Outcome::kUnknown);
+    use(login, 50, false);
+  }
+  add(Function::kRevoke, 3, 30, 40);
+  for (const std::int64_t login : {1, 2, 3}) use(login, 300, login == 2, true);
+  const CheckResult result = check_handed_out(builder_.history(), refreshed);
+  EXPECT_EQ(result.judgement, Judgement::kPass) << result.summary;
+  ASSERT_EQ(result.violations.size(), 1U);
+  EXPECT_EQ(result.violations[0].detail, "1 of 3 logins ended after a refresh without an answer");
+  refreshed.strict = true;
+  EXPECT_EQ(check_handed_out(builder_.history(), refreshed).judgement, Judgement::kFail);
+}
+
+TEST_F(HandedOutTest, NamesOnlyWhatHappened) {
+  add(Function::kRevoke, 1, 30, 40);
+  use(1, 300, true, true);
+  EXPECT_EQ(judge().violations.at(0).detail, "1 of 1 revoked credentials was still accepted");
+  add(Function::kIssue, 2, 0, 10);
+  use(2, 300, false, true);
+  EXPECT_THAT(judge().violations.at(0).detail, HasSubstr("1 of 2 credentials was refused without a revocation, and"));
+}
+
 TEST_F(HandedOutTest, PassesWhatLivesUntilItIsRevoked) {
   use(1, 20, true);
   add(Function::kRevoke, 1, 30, 40);
