@@ -80,6 +80,7 @@ Shape<Facts> facts_shape() {
       .optional("downtimes", &F::downtimes, many(downtime_shape()), "Of each workload.")
       .optional("missed_only_limits", &F::missed_only_limits, flag(), "It failed only on limits of service.")
       .optional("impact", &F::impact, impact, "What the faults did to clients and data.")
+      .optional("machine", &F::machine, any_text(), "The boot id of the machine that it ran on.")
       .optional("notes", &F::notes, texts(), "Old server versions and stretched times.");
 }
 

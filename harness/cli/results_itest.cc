@@ -53,7 +53,7 @@ void insert_runs(results::Database& database) {
             "{}('{:016x}', '{:016x}', {}, 'family/scenario-{:02}', 'production', 'complete', 'complete', 'local', "
             "'2026-{:02}-{:02}T10:00:00Z', '{}', '', 'v{}', '; vault=1.21.{}; postgres=15.20 + 3.1.2;', {}, 40, "
             "'chamber run', "
-            "'/results/runs/{}', '')",
+            "'/results/runs/{}', '', '')",
             i == first ? "" : ", ", i, i - i % 40 / 39, i % 40 == 39 ? 2 : 1, i / 40 % kScenarios, day / 31 + 1,
             day % 28 + 1, i % 40 == 38 ? "failed" : "passed", i / 1000, i / 1000, 8 + i % 10, i);
         for (int j = 0; j < 6; ++j) {

@@ -33,7 +33,8 @@ struct RunRecord {
     std::string kernel;
     int cpus = 0;
     std::uint64_t memory_bytes = 0;
-    std::string privilege;  // "root", "user namespace"
+    std::string privilege;     // "root", "user namespace"
+    std::string boot_id = {};  // tells machines apart; empty: not recorded
   };
   struct Engine {
     std::string component;           // "identity"

@@ -38,8 +38,14 @@ RunRecord::Host host() {
   utsname names{};
   uname(&names);
   const auto pages = static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES));
-  return {os_name(), names.release, static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)),
-          pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)), std::string(to_string(privilege()))};
+  std::string boot_id;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id;
+  return {os_name(),
+          names.release,
+          static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)),
+          pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)),
+          std::string(to_string(privilege())),
+          boot_id};
 }
 
 RunRecord::Harness harness_cost(const RunOutcome& outcome) {

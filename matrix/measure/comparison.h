@@ -21,6 +21,12 @@ inline constexpr double kChance = 0.025;
 enum class Change : std::uint8_t { kSame, kWorse, kBetter, kTooFewRuns, kOnlyBefore, kOnlyAfter, kUndecided };
 [[nodiscard]] std::string_view to_string(Change change);
 
+// The tests take runs as independent, which they are across sides only if both ran on the same machines.
+inline constexpr std::string_view kMachinesAdvice =
+    "Runs from different machines are not independent samples of one setup, so a difference may come from the "
+    "machines. "
+    "To rule that out, let the variants take turns on one machine: chamber measure SCENARIO --vary PATH=A,B.";
+
 struct SamplePair {
   std::vector<double> before;
   std::vector<double> after;

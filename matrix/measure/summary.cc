@@ -95,7 +95,9 @@ VariantSummary summarize_variant(const std::string& label, const Repeats& repeat
       if (found == all.end()) {
         ++variant.without_figure;
       } else {
-        add_measured_run({test->id, attempt.status == Status::kInconclusive, *found, attempt.link()}, variant);
+        add_measured_run(
+            {test->id, attempt.status == Status::kInconclusive, *found, attempt.link(), attempt.facts.machine},
+            variant);
       }
     }
   }
@@ -124,6 +126,12 @@ SampleComparison doubted(SampleComparison all, Change conclusive, const VariantS
   return all;
 }
 
+std::set<std::string> machines_of(const VariantSummary& variant) {
+  std::set<std::string> machines;
+  for (const MeasuredRun& run : variant.runs) machines.insert(run.machine);
+  return machines;
+}
+
 // Each variant with the first. All workloads of a scenario share one chance of a false alarm.
 void compare_variants(std::span<DowntimeSummary> workloads, const std::vector<Repeats>& setups, bool is_measurement) {
   std::vector<std::pair<const VariantSummary*, VariantSummary*>> variants;
@@ -134,6 +142,7 @@ void compare_variants(std::span<DowntimeSummary> workloads, const std::vector<Re
     for (std::size_t i = 1; i < setups.size(); ++i) {
       VariantSummary& other = workload.variants[i];
       if ((!is_measurement && setups[i].size() == 1) || first.runs.empty() || other.runs.empty()) continue;
+      other.on_other_machines = machines_of(first) != machines_of(other);
       variants.emplace_back(&first, &other);
       all_runs.push_back({downtime_seconds(first), downtime_seconds(other)});
       conclusive_runs.push_back({downtime_seconds(first, false), downtime_seconds(other, false)});
@@ -235,7 +244,9 @@ document::Shape<DowntimeSummary> downtime_summary_shape() {
           .required("parts", &V::parts, document::many(downtime_part_shape()), "The median of each.")
           .required("lost_writes", &V::lost_writes, document::count<std::uint64_t>(), "In all runs together.")
           .required("loss_checked", &V::loss_checked, number, "The runs in which a check could count lost writes.")
-          .optional("comparison", &V::comparison, comparison_shape(), "With the first variant.");
+          .optional("comparison", &V::comparison, comparison_shape(), "With the first variant.")
+          .optional("on_other_machines", &V::on_other_machines, document::flag(),
+                    "Than the first variant, which may explain a difference.");
   return document::Object<DowntimeSummary>("the downtime of a workload")
       .required("scenario", &DowntimeSummary::scenario, document::any_text(), "")
       .required("workload", &DowntimeSummary::workload, document::any_text(), "")

@@ -10,7 +10,8 @@ struct MeasuredRun {
   std::string id;  // of its case
   bool inconclusive = false;
   Downtime downtime;
-  std::string link = {};  // to its report; not in the JSON
+  std::string link = {};     // to its report; not in the JSON
+  std::string machine = {};  // likewise
 };
 
 // One setup of a scenario.
@@ -30,6 +31,7 @@ struct VariantSummary {
   std::uint64_t lost_writes = 0;                    // in all runs together
   std::size_t loss_checked = 0;                     // runs
   std::optional<SampleComparison> comparison = {};  // with the first variant
+  bool on_other_machines = false;                   // than the first variant
 };
 
 struct DowntimeSummary {

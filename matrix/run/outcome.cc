@@ -49,6 +49,7 @@ Facts facts_of(const RunResult& result) {
   facts.seed = run.seed;
   facts.command = run.command;
   facts.notes = result.notes;
+  facts.machine = run.host.boot_id;
   for (const RunRecord::Engine& engine : run.engines) {
     facts.engines.push_back(fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
     if (engine.engine == kStandIn || engine.is_broken_on_purpose()) facts.stand_ins.push_back(engine.component);

@@ -165,6 +165,7 @@ RuleFinding no_regression(const GateRule&, const Cases& cases, const Surrounding
   }
   list_undecided(all, finding);
   note_frequent_false_alarms(all, finding);
+  if (std::string note = machines_note(all); !note.empty()) finding.notes.push_back(std::move(note));
   note_changed_overrides(baseline, candidate, finding);
   note_one_sided(all, Change::kOnlyBefore, baseline.release, finding);
   note_one_sided(all, Change::kOnlyAfter, "this release", finding);

@@ -80,6 +80,12 @@ TEST(UndecidedRegression, IsOtherwiseListedBesideTheNotesOfTheRuns) {
   }
 }
 
+TEST(RegressionBaseline, IsDoubtedIfItsMachineIsUnknown) {
+  const auto has_advice = testing::Contains(testing::HasSubstr("take turns on one machine"));
+  EXPECT_THAT(gate_on_downtimes({1, 1, 1, 1, 1, 1, 1}).notes, has_advice);
+  EXPECT_THAT(gate_on_latencies(1, [](int, bool, int) { return 10; }).notes, testing::Not(has_advice));
+}
+
 TEST(RegressionBaseline, IsNamedIfItHadOtherOverrides) {
   EXPECT_THAT(render_gate_text(gate_on_downtimes({1, 1, 1, 1, 1, 1, 1}, " with a=1")),
               testing::ContainsRegex("with other values: .*a=1"));

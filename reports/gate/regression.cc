@@ -67,6 +67,15 @@ std::map<std::string, SamplePair> by_versions(const Sides& sides) {
   return groups;
 }
 
+Difference::Machines machines_of_sides(const Sides& sides) {
+  std::set<std::string_view> before;
+  std::set<std::string_view> after;
+  for (const Measured* const one : sides.before) before.insert(one->machine);
+  for (const Measured* const one : sides.after) after.insert(one->machine);
+  if (before.contains("") || after.contains("")) return Difference::Machines::kUnknown;
+  return before == after ? Difference::Machines::kSame : Difference::Machines::kOther;
+}
+
 Difference difference_of(const Measured& figure, const std::string& setup, const SamplePair& values) {
   Difference difference{.scenario = figure.scenario,
                         .name = figure.name,
@@ -155,6 +164,7 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
   for (Measured& figure : all) {
     figure.setup = setup;
     figure.versions = versions;
+    figure.machine = facts.machine;
   }
   return all;
 }
@@ -210,6 +220,18 @@ std::size_t missing_runs(const std::vector<Difference>& all) {
   return sum;
 }
 
+std::string machines_note(const std::vector<Difference>& all) {
+  Difference::Machines machines = Difference::Machines::kSame;
+  for (const Difference& one : all) {
+    if (one.was_compared()) machines = std::max(machines, one.machines);
+  }
+  if (machines == Difference::Machines::kSame) return "";
+  return fmt::format("{} {}",
+                     machines == Difference::Machines::kOther ? "The two sides did not run on the same machines."
+                                                              : "Some runs did not record their machine.",
+                     kMachinesAdvice);
+}
+
 std::string Difference::subject() const {
   return setup.empty() ? scenario : fmt::format("{} ({})", scenario, setup);
 }
@@ -236,6 +258,7 @@ std::vector<Difference> differences(const std::vector<Measured>& before, const s
     const Measured& figure = *(sides.after.empty() ? sides.before : sides.after).front();
     for (auto& [versions, values] : by_versions(sides)) {
       all.push_back(difference_of(figure, key[1] + versions, values));
+      all.back().machines = machines_of_sides(sides);
       values.unit = figure.unit;
       samples.push_back(std::move(values));
     }

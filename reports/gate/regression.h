@@ -20,6 +20,7 @@ struct Measured {
   double value = 0;
   std::string setup = {};     // see setup_of()
   std::string versions = {};  // see versions_line()
+  std::string machine = {};   // empty: not recorded
 };
 
 // Where a scenario ran: "production.minimal.local.complete with duration=1m". Only runs with the same setup are
@@ -63,6 +64,8 @@ struct Difference {
   std::optional<Interval> range_before = {};        // from the least value to the greatest
   std::optional<Interval> range_after = {};
   bool is_large = false;  // as in `comparison`, which an unfinished outage does not have
+  enum class Machines : std::uint8_t { kSame, kUnknown, kOther };
+  Machines machines = Machines::kSame;  // of the later runs
 
   // "vault-leader-killed (production.minimal.local.complete)"
   [[nodiscard]] std::string subject() const;
@@ -79,6 +82,9 @@ inline constexpr std::size_t kRunsPerSide = 7;
 // The runs that would have to be added to compare every figure that both sides have. One run measures all figures of
 // its scenario.
 [[nodiscard]] std::size_t missing_runs(const std::vector<Difference>& all);
+
+// Empty if both sides of every compared figure ran on the same machines.
+[[nodiscard]] std::string machines_note(const std::vector<Difference>& all);
 
 // One entry for each figure that either side has, by scenario, setup and name. Where a side ran several versions, each
 // later one is compared with its own earlier runs, or with all if it is new. All figures share one chance of a false

@@ -174,6 +174,8 @@ std::vector<std::string> sentences(const DowntimeSummary& summary) {
                     "better or worse in at most {:g} % of measurements.",
                     200 * kChance));
   }
+  if (std::ranges::any_of(summary.variants, &VariantSummary::on_other_machines))
+    lines.push_back(fmt::format("The variants did not run on the same machines. {}", kMachinesAdvice));
   if (std::ranges::any_of(summary.variants, [](const VariantSummary& one) { return one.never_ended > 0; }))
     lines.emplace_back("An outage that never ended counts until the end of the load. Raise `duration` to see its end.");
   return lines;

@@ -36,6 +36,13 @@ TEST(DowntimeReport, SeveralVariantsNeedStrongerEvidence) {
                                                    HasSubstr("about 5 runs"), HasSubstr("corrected for their number")));
 }
 
+TEST(DowntimeReport, SaysWhenAVariantRanOnAnotherMachine) {
+  matrix::MatrixResult result = test_tuning();
+  EXPECT_THAT(downtime_for_terminal(result), testing::Not(HasSubstr("machines")));
+  result.cases.back().attempts[0].facts.machine = "another";
+  EXPECT_THAT(downtime_for_terminal(result), HasSubstr("did not run on the same machines"));
+}
+
 TEST(DowntimeReport, DropsNoRun) {
   matrix::MatrixResult result = test_tuning();
   result.cases[0].attempts[0].status = matrix::Status::kInconclusive;

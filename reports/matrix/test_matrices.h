@@ -31,6 +31,7 @@ inline matrix::Attempt test_attempt(matrix::Status status, int number, const std
                    .violations = {},
                    .seed = std::hash<std::string>{}(id),
                    .command = "chamber run vault-leader-killed --seed 7"};
+  attempt.facts.machine = "the only one";
   if (status == matrix::Status::kFailed) {
     attempt.why = "linearizable vault.register: Key k4: a write that was acknowledged is gone.";
     attempt.cause = "linearizable vault.register: Key k#: a write that was acknowledged is gone.";

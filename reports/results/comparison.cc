@@ -180,6 +180,7 @@ std::string summary_of(const std::vector<Compared>& all) {
   if (const std::size_t one_sided = counts[Change::kOnlyBefore] + counts[Change::kOnlyAfter]; one_sided > 0) {
     text += fmt::format("; {} measured on one side only", one_sided);
   }
+  if (const std::string note = machines_note(figures); !note.empty()) text += "\n" + note;
   return text;
 }
 
@@ -192,7 +193,19 @@ struct Period {
 
 // Runs of two releases may take turns, as those of branches do. The rows are ordered by start and id.
 std::vector<Period> periods_of(const std::vector<Row>& rows) {
-  enum Column : std::uint8_t { kStarted, kRelease, kVersions, kScenario, kRun, kStatus, kWhy, kName, kUnit, kValue };
+  enum Column : std::uint8_t {
+    kStarted,
+    kRelease,
+    kVersions,
+    kScenario,
+    kRun,
+    kStatus,
+    kWhy,
+    kName,
+    kUnit,
+    kValue,
+    kMachine
+  };
   std::vector<Period> periods;
   std::map<std::pair<std::string, std::string>, std::size_t> known;
   std::string last_run;
@@ -204,7 +217,8 @@ std::vector<Period> periods_of(const std::vector<Row>& rows) {
     const std::string setup = setup_in(row);
     if (*row[kRun] != last_run) runs.ends[{*row[kScenario], setup}].push_back({*row[kStatus], *row[kWhy]});
     last_run = *row[kRun];
-    runs.figures.push_back({*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue]), setup});
+    runs.figures.push_back(
+        {*row[kScenario], *row[kName], *row[kUnit], std::stod(*row[kValue]), setup, "", *row[kMachine]});
   }
   return periods;
 }
@@ -240,24 +254,28 @@ Result<Answer> Store::compare(const std::string& before, const std::string& afte
 Result<Answer> Store::trend(const Filter& filter) const {
   const Where where(filter);
   const auto rows = CHAMBER_TRY(database_->run(
-      "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value" +
+      "SELECT r.started, r.release_name, r.versions, r.scenario, r.id, r.status, r.why, f.name, f.unit, f.value, "
+      "r.machine" +
           (kSetupColumns + where.from_figures()) + " ORDER BY r.started, r.id",
       where.values()));
   if (rows.empty())
     return fail(ErrorKind::kInput, "no run of '{}' is stored; see `chamber results list`", filter.scenario);
   const std::vector<Period> periods = periods_of(rows);
   Answer answer{{"since", "release", "changed", "setup", "figure", "unit", "median", "range", "runs", "change"}, {}};
+  std::vector<Difference> changes;
   for (std::size_t i = 0; i < periods.size(); ++i) {
     const Period& period = periods[i];
     // The first period has no predecessor. Compared with itself it gives its own medians and runs.
     const RunSet& previous = periods[i == 0 ? 0 : i - 1].runs;
     for (const Compared& compared : compare_runs(previous, period.runs)) {
       const Difference& one = compared.difference;
+      if (i > 0) changes.push_back(one);
       answer.rows.push_back({period.since, period.release, version_changes(previous.versions, period.runs.versions),
                              one.setup, one.name, one.unit, value_of_side(one.after, one.runs_after),
                              interval_json(one.range_after), one.runs_after, i == 0 ? "" : to_string(one.change)});
     }
   }
+  answer.remark = machines_note(changes);
   return answer;
 }
 

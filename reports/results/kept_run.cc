@@ -35,6 +35,7 @@ KeptRun run_of(const Attempt& attempt, const std::string& scenario, const std::s
   run.load_s = attempt.facts.load_s;
   run.command = attempt.facts.command;
   run.folder = folder;
+  run.machine = attempt.facts.machine;
   run.figures = figures_of(scenario, attempt.facts);
   for (const Measured& figure : run.figures) {
     const auto& budgets = attempt.facts.budgets;

@@ -31,6 +31,7 @@ struct KeptRun {
   std::vector<Measured> figures = {};
   std::vector<std::optional<double>> budgets = {};  // of each figure
   std::string variant = {};                         // see matrix/measure/variant.h
+  std::string machine = {};                         // its boot id; empty: not recorded
 };
 
 // The id under which a run that came to a verdict is stored.

@@ -23,7 +23,8 @@ const Steps& steps() {
       // The latest verdict of each gate on each release. Releases stored before this step have none.
       {"CREATE TABLE chamber_gates (release_name TEXT NOT NULL, gate TEXT NOT NULL, passed INTEGER NOT NULL, "
        "judged TEXT NOT NULL, PRIMARY KEY (release_name, gate))"},
-      {"ALTER TABLE chamber_runs ADD COLUMN variant TEXT NOT NULL DEFAULT ''"}};
+      {"ALTER TABLE chamber_runs ADD COLUMN variant TEXT NOT NULL DEFAULT ''"},
+      {"ALTER TABLE chamber_runs ADD COLUMN machine TEXT NOT NULL DEFAULT ''"}};
   return kSteps;
 }
 

@@ -47,11 +47,11 @@ Result<std::size_t> Store::add(const std::vector<KeptRun>& runs) {
     CHAMBER_CHECK(database_->transaction([&]() -> Result<void> {
       const auto made = CHAMBER_TRY(database_->run(
           "INSERT INTO chamber_runs VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, "
-          "$14, $15, $16, $17, $18) "
+          "$14, $15, $16, $17, $18, $19) "
           "ON CONFLICT (id) DO NOTHING RETURNING id",
           {run.id, run.case_id, std::to_string(run.attempt), run.scenario, run.environment, run.configuration,
            run.phase, run.substrate, run.started, run.status, run.why, run.release, run.versions,
-           number(run.bring_up_s), number(run.load_s), run.command, run.folder, run.variant}));
+           number(run.bring_up_s), number(run.load_s), run.command, run.folder, run.variant, run.machine}));
       is_new = !made.empty();
       if (is_new) return add_figures(*database_, run);
       // A matrix knows more of a run than its own folder does.

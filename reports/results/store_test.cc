@@ -171,6 +171,21 @@ TEST_F(ResultStore, FailuresGetAnExactTest) {
   EXPECT_EQ(change("v4", "v3"), "better");
 }
 
+TEST_F(ResultStore, CompareSaysWhenTheMachinesDiffer) {
+  Store kept = store();
+  for (const auto& [release, machine] : {std::pair("v1", "a"), {"v2", "a"}, {"v3", "b"}, {"v4", ""}}) {
+    for (int i = 0; i < 7; ++i) {
+      KeptRun one = run(fmt::format("{}.{}", release, i), release, 1);
+      one.machine = machine;
+      ASSERT_TRUE(kept.add({one}));
+    }
+  }
+  EXPECT_EQ(kept.compare("v1", "v2", {})->remark, "0 of 1 figure worse");
+  EXPECT_THAT(kept.compare("v1", "v3", {})->remark, testing::ContainsRegex("not run on the same machines.*take turns"));
+  EXPECT_THAT(kept.compare("v1", "v4", {})->remark, HasSubstr("did not record their machine"));
+  EXPECT_THAT(kept.trend({.scenario = "x"})->remark, HasSubstr("not run on the same machines"));
+}
+
 TEST_F(ResultStore, NewerTablesAreRefused) {
   static_cast<void>(store());
   ASSERT_TRUE(open_database(folder_).value()->run("INSERT INTO chamber_schema VALUES (99)"));

@@ -45,13 +45,13 @@ double rounded(double value) {
 }
 
 Result<std::vector<Measured>> figures_where(Database& database, const Where& where, const SetupOfRow& setup) {
-  const auto rows = CHAMBER_TRY(
-      database.run("SELECT r.scenario, f.name, f.unit, f.value, r.versions" + (kSetupColumns + where.from_figures()),
-                   where.values()));
+  const auto rows = CHAMBER_TRY(database.run(
+      "SELECT r.scenario, f.name, f.unit, f.value, r.versions, r.machine" + (kSetupColumns + where.from_figures()),
+      where.values()));
   std::vector<Measured> figures;
   for (const Row& row : rows) {
     if (const auto name = setup(row))
-      figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3]), *name, *row[4]});
+      figures.push_back({*row[0], *row[1], *row[2], std::stod(*row[3]), *name, *row[4], *row[5]});
   }
   return figures;
 }
