@@ -43,10 +43,8 @@ constexpr auto kCheckKinds = [] {
       {"isolation", kJudgesPrefix, kWrongData, "Transactions of {0} were not isolated: {1}", kWeakIsolation,
        kCheckIsolation, "list-append rw-register"},
       {"bank", kJudgesPrefix, kWrongData, "The balances of {0} do not add up: {1}", kWeakIsolation, kCheckIsolation},
-      {"credentials_live", kJudgesPrefix, kWrongData, "{0} refused valid credentials or accepted revoked ones: {1}",
-       kCachedCredential},
-      {"tokens_valid", kJudgesPrefix, kWrongData, "{0} refused valid tokens or accepted revoked ones: {1}",
-       kCachedCredential},
+      {"credentials_live", kJudgesPrefix, kWrongData, "{0} gave wrong answers: {1}", kCachedCredential},
+      {"tokens_valid", kJudgesPrefix, kWrongData, "{0} gave wrong answers: {1}", kCachedCredential},
       {"audit_complete", 0, kWrongData, "The audit log does not match the requests: {1}"},
       {"filled_data"},
 

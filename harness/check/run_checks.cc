@@ -148,8 +148,12 @@ class Excuses {
   bool excuses(const Check& check, CheckResult& result, const History& history, std::string_view without) {
     const CheckResult calm = run_one(history, check);
     const bool fails = calm.judgement == Judgement::kFail;
-    result.evidence.push_back(fmt::format("{}{}: {}", without, fails ? " it fails too" : "", calm.summary));
-    if (fails) return false;
+    // An undecided second evaluation speaks for the cause only if that took up the time or the operations to judge.
+    const bool lacks_evidence = calm.judgement == Judgement::kInconclusive && calm.undecided != Undecided::kTooShort &&
+                                calm.operations >= result.operations;
+    const char* const outcome = fails ? " it fails too" : lacks_evidence ? " it cannot be evaluated" : "";
+    result.evidence.push_back(fmt::format("{}{}: {}", without, outcome, calm.summary));
+    if (fails || lacks_evidence) return false;
     result.judgement = Judgement::kInconclusive;
     result.undecided = without == kClients ? Undecided::kTooFewClients : Undecided::kMachineBusy;
     excused_.push_back(result.check);

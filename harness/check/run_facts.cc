@@ -50,7 +50,10 @@ CheckResult check_upheld(const History& history, const std::string& kind) {
     ++result.operations;
     if (!held) {
       Violation& violation = add_violation(result, ViolationClass::kUnsafe, history, event.at, event.at);
-      if (broken++ == 0) violation.detail = event.detail.substr(0, event.detail.find('\n'));
+      // "guarantee: what was seen". Quoted as a finding, the guarantee would read as if it had held.
+      const std::string line = event.detail.substr(0, event.detail.find('\n'));
+      const std::size_t colon = line.find(": ");
+      if (broken++ == 0) violation.detail = colon == std::string::npos ? line : line.substr(colon + 2);
     }
     std::istringstream lines(
         fmt::format("{} at {}: {}", held ? "held" : "broken", history.when(event.at), event.detail));

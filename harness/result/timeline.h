@@ -2,6 +2,7 @@
 // marks.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -82,6 +83,7 @@ struct OutageSpan {
   std::vector<OutagePart> parts;
   std::uint64_t requests = 0;   // of the load, that were due during it
   std::uint64_t succeeded = 0;  // of those, late or in time
+  bool only_slow = false;       // every request and probe was served
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };
@@ -108,6 +110,9 @@ struct WorkloadTimeline {
   bool has_outages = true;                // false: the result is from before they were recorded
 
   [[nodiscard]] std::uint64_t operations() const { return ok + fail + unknown; }
+  [[nodiscard]] bool was_only_slow() const {
+    return !outages.empty() && std::ranges::all_of(outages, &OutageSpan::only_slow);
+  }
 };
 
 struct FaultSpan {

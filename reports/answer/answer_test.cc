@@ -112,11 +112,11 @@ TEST(Answer, RetriesAreTestedOnlyByAnUnknownWriteThatCommitted) {
   EXPECT_EQ(answer_line(judged_report(history, {}), "Coverage"), "");
   EXPECT_THAT(
       answer_line(service_report(history), "Coverage"),
-      AllOf(HasSubstr("No commit of shop.orders had an unknown outcome"), HasSubstr("No fault made a host silent")));
+      AllOf(HasSubstr("No write of shop.orders had an unknown outcome"), HasSubstr("No fault made a host silent")));
   history.operations[30].outcome = Outcome::kUnknown;
-  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("none was seen to commit"));
+  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("none was seen to be applied"));
   history.operations[70].outcome = Outcome::kUnknown;
-  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("and 1 of them committed"));
+  EXPECT_THAT(answer_line(service_report(history), "Coverage"), HasSubstr("and 1 of them took effect"));
 }
 
 TEST(Answer, CountsTheReadsThatALaggingStandbyWouldGetWrong) {

@@ -239,14 +239,18 @@ RunDiagnosis diagnose_pass(const Report& report) {
   const OutageSpan* const longest = longest_outage(*workload);
   if (longest == nullptr) return {"Every check passed, and clients saw no outage.", "", diagnosis.next};
   const std::optional<double> limit = outage_limit_s(report.verdict, workload->name);
-  diagnosis.headline =
-      fmt::format("Every check passed. The longest outage was {}{}.", seconds_text(longest->length_s()),
-                  limit && longest->length_s() <= *limit ? ", within the limit of " + seconds_text(*limit) : "");
+  diagnosis.headline = fmt::format(
+      "Every check passed. {} {}{}.", workload->was_only_slow() ? "Requests were slow for" : "The longest outage was",
+      seconds_text(longest->length_s()),
+      limit && longest->length_s() <= *limit ? ", within the limit of " + seconds_text(*limit) : "");
   const bool is_limited = std::ranges::any_of(report.verdict.results, [&](const CheckResult& check) {
     return check.is("outage") && check.subject() == workload->name &&
            (check.scope().empty() || (check.budget && check.budget->limit >= longest->length_s()));
   });
-  if (!is_limited) diagnosis.next = "No `outage` check limits this downtime. Add one if it matters.";
+  if (!is_limited) {
+    diagnosis.next = workload->was_only_slow() ? "If the delay matters, limit it with a `latency` or `outage` check."
+                                               : "No `outage` check limits this downtime. Add one if it matters.";
+  }
   add_sentence(diagnosis.next, outage_advice(report, *longest).cause);
   return diagnosis;
 }

@@ -94,14 +94,15 @@ std::string extent_of_outage(const OutageSpan& outage) {
 }
 
 std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& longest, bool with_parts) {
-  std::string text = workload.name + " was down ";
+  std::string text = workload.name + (workload.was_only_slow() ? " was slow " : " was down ");
   if (workload.outages.size() > 1) {
     double total_s = 0;
     for (const OutageSpan& outage : workload.outages) total_s += outage.length_s();
     text += fmt::format("{} times, {} in total, the longest ", workload.outages.size(), seconds_text(total_s));
   }
   text += fmt::format("for {}{}", longest.recovered ? "" : "at least ", seconds_text(longest.length_s()));
-  text += extent_of_outage(longest);
+  text += workload.was_only_slow() ? " (requests were answered late, and none failed in that time)"
+                                   : extent_of_outage(longest);
   if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty()) text += ": " + parts;
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }

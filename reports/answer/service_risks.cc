@@ -50,7 +50,7 @@ std::string retry_sentence(const History& history, const std::string& name, cons
     shows_duplicates = true;
     unseen.insert(one->value.value_or(0));
   }
-  if (unknown == 0) return fmt::format("No commit of {} had an unknown outcome, so retries were not tested.", name);
+  if (unknown == 0) return fmt::format("No write of {} had an unknown outcome, so retries were not tested.", name);
   const std::string writes = fmt::format("{} of {} had an unknown outcome", plural(unknown, "write"), name);
   if (!shows_duplicates) return writes + "; use the model set or append to see whether a retry applies one twice.";
   std::size_t applied = 0;
@@ -58,9 +58,10 @@ std::string retry_sentence(const History& history, const std::string& name, cons
     if (one->function != Function::kRead || one->outcome != Outcome::kOk) continue;
     for (const std::int64_t value : history.payload_of(*one)) applied += unseen.erase(value);
   }
-  if (applied == 0) return writes + ", but none was seen to commit, so retries were not tested.";
-  return fmt::format("{}, and {} of them committed. That tests retries if the service's own query failed or timed out.",
-                     writes, count_text(applied));
+  if (applied == 0) return writes + ", but none was seen to be applied, so retries were not tested.";
+  return fmt::format(
+      "{}, and {} of them took effect. That tests retries if the service's own request failed or timed out.", writes,
+      count_text(applied));
 }
 
 // A retry that succeeds within the load's timeout leaves no unknown outcome, only its duplicate.
@@ -109,8 +110,12 @@ std::string silence_sentence(const Report& report) {
     const language::FaultEffects effects = effects_of(fault.kind);
     return effects.ends_processes && !effects.silences && !effects.replaces_pod;
   };
-  if (std::ranges::all_of(faults, closes_connections))
+  if (std::ranges::all_of(faults, closes_connections)) {
+    const std::string nodes = report.plan.at("stack.postgres.nodes");
+    if (nodes.empty() || nodes == "0" || nodes == "1")
+      return "No fault made a host silent, so timeouts were not tested.";
     return "No fault made a host silent or a standby lag, so timeouts and reads from standbys were not tested.";
+  }
   const FaultSpan& fault = faults.front();
   const bool isolates = fault.kind == "partition" && report.plan.at("faults[0].to").empty();
   if (faults.size() != 1 || !isolates || !fault.proved.value_or(false) || !fault.end_s) return "";

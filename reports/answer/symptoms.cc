@@ -6,6 +6,7 @@
 
 #include "harness/base/utf8.h"
 #include "harness/check/recovery/service_restored.h"
+#include "harness/check/service/downtime.h"
 #include "harness/result/data_loss.h"
 #include "harness/result/failures.h"
 #include "reports/format/figures.h"
@@ -52,8 +53,8 @@ std::string missed_limit_text(const CheckResult& check, const Violation& found) 
   if (!check.is("outage")) return "";
   const std::string scope = check.scope();
   const char* const who = scope == "writes" ? "Writes of {} were" : scope == "reads" ? "Reads of {} were" : "{} was";
-  return fmt::format("{} down for {}{}{}, and {} is allowed.", fmt::format(fmt::runtime(who), subject),
-                     found.ongoing ? "at least " : "", budget.observed,
+  return fmt::format("{} {} for {}{}{}, and {} is allowed.", fmt::format(fmt::runtime(who), subject),
+                     found.detail == kServedLate ? "slow" : "down", found.ongoing ? "at least " : "", budget.observed,
                      check.budget->name.ends_with(" in total") ? " in total" : "", budget.limit);
 }
 
@@ -84,6 +85,16 @@ Symptom symptom_of(const CheckFailure& failure) {
                 fmt::format("{} {}: {}", subject, is_slow ? "stayed slow" : "was still failing at the end", finding)),
             "",
             std::string(CheckName(is_slow ? "latency" : "errors").kind->next)};
+  }
+  if (check.is("tokens_valid") && failure.type == ViolationClass::kErrors) {
+    return {&check,
+            found,
+            failure.type,
+            as_sentence(finding),
+            "The server replaced the refresh token, but its answer did not arrive, so the client kept the old one.",
+            check.judgement == Judgement::kPass
+                ? "These people must log in again. To fail on that, add `strict: true` to `tokens_valid`."
+                : "Give refreshes a longer timeout, and let the application start a new login when one is refused."};
   }
   std::string text = found == nullptr ? "" : missed_limit_text(check, *found);
   if (text.empty()) text = as_sentence(fmt::format(fmt::runtime(kind.failure), subject, finding));
@@ -124,10 +135,12 @@ std::vector<Symptom> tolerated_symptoms_of(const Verdict& verdict) {
 }
 
 std::vector<Symptom> degradations_of(const Verdict& verdict) {
-  return symptoms_where(verdict, [](const CheckResult& check) {
-    return check.judgement == Judgement::kPass && !check.would_fail() && !check.violations.empty() &&
-           !check.kind().is_of_data();
+  std::vector<Symptom> all = symptoms_where(verdict, [](const CheckResult& check) {
+    return check.judgement == Judgement::kPass && !check.would_fail() && !check.violations.empty();
   });
+  std::erase_if(
+      all, [](const Symptom& one) { return one.check->kind().is_of_data() && one.kind <= ViolationClass::kWrongData; });
+  return all;
 }
 
 std::vector<Symptom> losses_of(const Verdict& verdict) {

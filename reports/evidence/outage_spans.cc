@@ -52,6 +52,7 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
       span.end_s = seconds(outage.to - history.origin);
       span.recovered = outage.end == Outage::End::kRecovered;
       count_requests(judged, load, outage, span);
+      span.only_slow = outage.was_only_slow() && span.succeeded == span.requests;
       span.only = outage.kind.value_or("");
       span.parts = splitter->split(workload.name, span.start_s, span.end_s);
     }

@@ -106,6 +106,42 @@ TEST_F(OutagePartsTest, UnattributedTimeIsCountedWholeAndHasTheWarningThatBeganI
   EXPECT_THAT(advice_.cause, HasSubstr("postgres-0 is DOWN"));
 }
 
+TEST_F(OutagePartsTest, TheQuotedLineRepeatsThroughoutTheOutageEvenIfItIsNoWarning) {
+  fault("stall_disk postgres-0", 3, 20);
+  for (int s = 1; s < 20; ++s) {
+    line(s, "postgres-0", "INFO: as on any day");
+    if (s < 3) continue;
+    if (s < 6) line(s, "postgres-0", "WARNING: I am the leader but not owner of the lease");
+    line(s, "postgres-0", "INFO: Lock owner: None; I am postgres-0");
+    line(s, "postgres-0", "INFO: PAUSE: postgres is not running");
+    line(s, "postgres-2", "WARNING: of a node that nothing concerns");
+  }
+  line(7, "postgres-0", "INFO: only once");
+  split("rows", 3, 20);
+  EXPECT_THAT(parts_.front().warnings, testing::ElementsAre("postgres-0 logged \"PAUSE: postgres is not running\"",
+                                                            HasSubstr("not owner of the lease")));
+}
+
+TEST_F(OutagePartsTest, ALineThatTheLoadProvokesIsNotQuoted) {
+  fault("delay identity-0", 3, 10);
+  line(5, "identity-0", "level=warning msg=Errors.OIDCSession.RefreshTokenInvalid");
+  split("identity.token", 3, 10);
+  EXPECT_THAT(parts_.front().warnings, testing::SizeIs(1));
+  plan({"load[2].workload=identity.login", "stack.identity={nodes: 1, engine: zitadel}"});
+  split("identity.login", 3, 10);
+  EXPECT_THAT(parts_.front().warnings, testing::IsEmpty());
+}
+
+TEST_F(OutagePartsTest, ALostMajorityNamesEveryFaultAndCountsTheVoters) {
+  plan({"stack.vault=4"});
+  fault("kill vault-1", 2, 26);
+  fault("kill vault-0", 8, 20);
+  EXPECT_EQ(split("vault.register", 8, 20), "fault 12");
+  EXPECT_THAT(advice_.cause,
+              HasSubstr("with \"kill vault-1\" and \"kill vault-0\", two of four voters were up; three are needed"));
+  EXPECT_THAT(advice_.next, HasSubstr("remove it from the cluster"));
+}
+
 TEST_F(OutagePartsTest, APrimaryThatDemotedItselfWaitsForItsDcs) {
   fault("stall_disk dcs-0, dcs-1, dcs-2", 3, 25);
   demote(17.5, 18);

@@ -160,7 +160,8 @@ Checks handed_out(const CheckRequest& request) {
                                 .what = kind == "tokens_valid" ? "token" : "credential",
                                 .bound = CHAMBER_TRY(request.entry.parameters.get<Duration>("within")),
                                 .grace_after_faults = request.grace_after_faults,
-                                .use_replaces = workload != nullptr && workload->model.use_replaces});
+                                .use_replaces = workload != nullptr && workload->model.use_replaces,
+                                .strict = CHAMBER_TRY(request.entry.parameters.maybe<bool>("strict")).value_or(false)});
 }
 
 Checks audit_complete(const CheckRequest& request) {
@@ -189,6 +190,12 @@ std::vector<CheckWord> safety_checks() {
       .type = ParameterType::kFlag,
       .doc = "With false, the time during faults does not count toward the age of data.",
       .fallback = true};
+  const ParameterSpec strict = {
+      .name = "strict",
+      .type = ParameterType::kFlag,
+      .doc =
+          "With true, a login that ends after a refresh without an answer fails the check. By default it is only "
+          "reported."};
   const ParameterSpec within = {
       .name = "within",
       .type = ParameterType::kDuration,
@@ -238,7 +245,7 @@ std::vector<CheckWord> safety_checks() {
            handed_out},
           {{.name = "tokens_valid",
             .doc = "Every node accepts tokens that other nodes issued, and no node accepts a revoked token.",
-            .parameters = {within},
+            .parameters = {within, strict},
             .needs_model = true},
            handed_out},
           {{.name = "audit_complete",

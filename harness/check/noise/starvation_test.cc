@@ -7,6 +7,7 @@
 #include "harness/check/noise/busy_servers.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/recovery/service_restored.h"
+#include "harness/check/roles.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/service/errors.h"
 #include "harness/check/service/latency.h"
@@ -58,6 +59,23 @@ const CheckResult& result(const Verdict& verdict, const std::string& check) {
 
 Verdict judge_starved(HistoryBuilder& builder, const std::vector<Check>& checks) {
   return run_checks(builder.history(), checks);
+}
+
+TEST(Starvation, ASecondEvaluationWithoutEvidenceExcusesNothing) {
+  HistoryBuilder builder = steady_beside(0, 0);
+  builder.event(0, EventKind::kRoleChange, "db.primary", "db-0");
+  builder.event(500, EventKind::kNote, "starved harness", "begins");
+  builder.event(1000, EventKind::kFaultStart, "kill db-0");
+  builder.event(1200, EventKind::kRoleChange, "db.primary", "");
+  builder.event(1500, EventKind::kNote, "starved harness", "woke late");
+  builder.event(2000, EventKind::kFaultEnd, "kill db-0");
+  builder.event(9000, EventKind::kRoleChange, "db.primary", "db-1");
+  const Check kept{"roles_kept db.primary",
+                   [](const History& h) { return check_roles_kept(h, {.role = "db.primary"}); }, true};
+  const Verdict verdict = judge_starved(builder, {kept});
+  EXPECT_EQ(verdict.overall, Judgement::kFail);
+  EXPECT_THAT(result(verdict, kept.name).evidence,
+              testing::Contains(HasSubstr("cannot be evaluated: no node was seen")));
 }
 
 TEST(Starvation, AMachineWithTimeExcusesNothing) {

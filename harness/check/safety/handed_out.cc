@@ -156,9 +156,11 @@ class HandedOut {
     if (ended_.empty()) return;
     const std::string text =
         fmt::format("{} of {} logins ended after a refresh without an answer", ended_.size(), issued_);
+    result_.summary += "; " + text;
+    // Every violation of a failed check counts as a reason for its failure.
+    if (!wrong.empty() && !options_.strict) return;
     for (const std::vector<QuotedOperation>& operations : ended_)
       report_violation(result_, ViolationClass::kErrors, history_, operations).detail = text;
-    result_.summary += "; " + text;
   }
 
   void conclude() {

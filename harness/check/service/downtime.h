@@ -45,7 +45,11 @@ struct Outage {
   std::uint64_t held_up = 0;
   std::optional<std::string> kind = {};  // only this kind was down for most of the time; none: any kind
   [[nodiscard]] Duration length() const { return to - from; }
+  [[nodiscard]] bool was_only_slow() const { return held_up > 0 && failed == held_up && end != End::kStillDown; }
 };
+
+// The detail of a violation whose outages were all only slow.
+inline constexpr std::string_view kServedLate = "every request was served, but late";
 
 // Without the final reads, by intended start.
 [[nodiscard]] std::vector<const Operation*> load_in_order(std::vector<const Operation*> operations);

@@ -116,7 +116,9 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
     result.judgement = back ? Judgement::kPass : Judgement::kInconclusive;
   }
   if (result.judgement == Judgement::kFail && !outages.empty()) {
-    add_downtime(result, history, std::ranges::max(outages, {}, &Outage::length)).count = outages.size();
+    Violation& violation = add_downtime(result, history, std::ranges::max(outages, {}, &Outage::length));
+    violation.count = outages.size();
+    if (std::ranges::all_of(outages, &Outage::was_only_slow)) violation.detail = kServedLate;
   } else if (!back) {
     add_downtime(result, history, std::ranges::max(outages, {}, &Outage::end)).count = outages.size();
     result.undecided = Undecided::kTooShort;

@@ -30,7 +30,7 @@ TEST_F(FirstScenariosAtNight, FindAMissingTimeout) {
 }
 
 TEST_F(FirstScenariosAtNight, FindARetriedCommit) {
-  expect_found("pool-survives-stalled-commits", "retry", "no_lost_acks", "of them committed");
+  expect_found("pool-survives-stalled-commits", "retry", "no_lost_acks", "of them took effect");
 }
 
 TEST_F(FirstScenariosAtNight, FindReadsFromAStandby) {

@@ -1,0 +1,71 @@
+// The answer mentions only what happened, and only what is in the stack.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/check/run_facts.h"
+#include "harness/check/service/outage.h"
+#include "reports/answer/answer.h"
+#include "reports/run/test_runs.h"
+
+namespace chamber {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+class AnswerWording : public testing::Test {
+ protected:
+  std::string first_screen(std::vector<CheckResult> results) {
+    report_.record = test_record();
+    report_.verdict = Verdict::of(std::move(results));
+    add_history(history_, "no such folder", report_);
+    const RunAnswer answer = answer_of(report_);
+    std::string text = answer.headline;
+    for (const RunAnswer::Line& line : answer.lines) text += "\n" + line.text;
+    return text;
+  }
+
+  History history_ = test_slow_history();
+  Report report_;
+};
+
+TEST_F(AnswerWording, RequestsThatWereAllServedAreSlowAndNotDown) {
+  for (Operation& one : history_.operations) {
+    if (one.outcome == Outcome::kOk) continue;
+    one.outcome = Outcome::kOk;
+    one.error = history_.intern("");
+    one.end = test_instant(std::chrono::milliseconds(13'750));
+  }
+  EXPECT_THAT(
+      first_screen({check_outage(history_, {.workload = "shop.orders"})}),
+      AllOf(HasSubstr("Requests were slow for"), HasSubstr("shop.orders was slow for"), Not(HasSubstr("down "))));
+  EXPECT_THAT(first_screen({check_outage(history_, {.workload = "shop.orders", .at_most = std::chrono::seconds(2)})}),
+              AllOf(testing::StartsWith("shop.orders was slow for"), Not(HasSubstr("was down"))));
+}
+
+TEST_F(AnswerWording, ABrokenGuaranteeIsOnlyItsFinding) {
+  history_.events.push_back({history_.complete_until, EventKind::kBroken, "vault.restore",
+                             "it has every secret: 3 of 18 secrets are lost\n| a table"});
+  EXPECT_THAT(first_screen({check_upheld(history_, "vault.restore")}),
+              testing::StartsWith("vault.restore found a violation: 3 of 18 secrets are lost.\n"));
+}
+
+TEST_F(AnswerWording, LoginsThatEndedAreNamedAlthoughTheCheckPassed) {
+  CheckResult tokens = check_outage(history_, {.workload = "shop.orders"});
+  tokens.check = "tokens_valid identity.login";
+  tokens.violations = {{.type = ViolationClass::kErrors, .count = 3, .detail = "3 of 38 logins ended"}};
+  EXPECT_THAT(first_screen({tokens}),
+              AllOf(testing::StartsWith("Every check passed, but 3 of 38 logins ended."), HasSubstr("strict: true")));
+}
+
+TEST_F(AnswerWording, AStackWithoutPostgresHasNoCommitsOrStandbys) {
+  report_.plan.by_path = {{"load[0].workload", "shop.orders"}, {"stack.shop.engine", "service"}};
+  EXPECT_THAT(first_screen({}),
+              AllOf(HasSubstr("timeouts were not tested"), Not(HasSubstr("commit")), Not(HasSubstr("standby"))));
+  report_.plan.by_path["stack.postgres.nodes"] = "3";
+  EXPECT_THAT(first_screen({}), HasSubstr("reads from standbys were not tested"));
+}
+
+}  // namespace
+}  // namespace chamber
