@@ -70,7 +70,20 @@ std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary&
       all.push_back({{Capability::kClientLinks}, "the fault ", fmt::format("{} to {}", *fault.kind, kClients)});
     }
   }
+  // The operator's node has the configuration of the built-in Patroni only.
+  for (const WrittenCommand& command : commands_in(plan)) {
+    if (command.on.empty() && command.program() == "patronictl" && plan.stack.nodes("postgres") > 0)
+      all.push_back({{Capability::kProvisioned, "postgres"}, "", "patronictl without `on`"});
+  }
   return all;
+}
+
+// What the stack has in place of the program's server; empty if nothing replaces it.
+std::string server_in_place_of(const std::string& program, const Plan& plan) {
+  const ResolvedComponent* const vault = plan.stack.find("vault");
+  if (program == "vault" && vault != nullptr && *vault->engine == "openbao") return "OpenBao, whose program is bao";
+  const bool lacks_patroni = setting_of(plan, "postgres", "manager") == "cloudnative-pg";
+  return program == "patronictl" && lacks_patroni ? "CloudNativePG instead of Patroni" : "";
 }
 
 // As far as their texts show it.
@@ -80,6 +93,8 @@ std::string why_commands_cannot_run(const SubstrateLimits& substrate, const Plan
     const std::string program = command.program();
     if (!has_pods && program == "kubectl")
       return fmt::format("{} runs kubectl, but there is no Kubernetes API; use --on kind", command.path);
+    if (const std::string other = server_in_place_of(program, plan); !other.empty())
+      return fmt::format("{} runs {}, but the stack has {}", command.path, program, other);
     const bool is_of_project = program.find('/') != std::string::npos && !program.starts_with('/');
     if (has_pods && !command.on.empty() && (is_of_project || command.text->find("STEP_DIR") != std::string::npos)) {
       return fmt::format("{} has `on`, and a server's container has neither the project nor $STEP_DIR; use --on local",

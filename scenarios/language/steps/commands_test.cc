@@ -106,6 +106,31 @@ TEST(OwnCommands, ASubstrateRefusesWhatItsNodesLack) {
   }
 }
 
+TEST(OwnCommands, NeedTheServerOfTheirProgram) {
+  const auto plan = [](const std::string& stack, const std::string& setup) {
+    const std::string text = fmt::format(
+        "{{name: s, about: A test., stack: {}, setup: [{}], load: [{{workload: vault.register, rate: 9/s}}], "
+        "duration: 9s, checks: [{{linearizable: vault.register}}]}}",
+        stack, setup);
+    return make_plan({.file = "ours/s.yaml", .text = text}, standard_vocabulary()).value();
+  };
+  const auto why = [&](const std::string& stack, const std::string& setup) {
+    return why_not_on(*find_substrate(kKind), plan(stack, setup), standard_vocabulary());
+  };
+  EXPECT_EQ(why("{vault: 1, postgres: 1}", "{run: vault status}, {run: patronictl list}"), "");
+  EXPECT_THAT(why("{vault: {engine: openbao}}", "{run: vault status}"), HasSubstr("whose program is bao"));
+  EXPECT_THAT(why("{vault: 1, postgres: {manager: cloudnative-pg}}", "{run: patronictl list}"),
+              HasSubstr("CloudNativePG instead of Patroni"));
+  const auto unmet = [&](const std::string& setup) {
+    return unmet_requirement(plan("{vault: 1, postgres: 1}", setup), standard_vocabulary(),
+                             [](const Requirement& needed) -> std::string {
+                               return needed.capability == Capability::kProvisioned ? "the built-in one" : "";
+                             });
+  };
+  EXPECT_EQ(unmet("{run: patronictl list}"), "patronictl without `on` needs the built-in one");
+  EXPECT_EQ(unmet("{run: patronictl list, on: postgres.primary}"), "");
+}
+
 TEST(OwnCommands, TimeScalingStretchesAtAndForOnly) {
   const Plan written =
       plan_with_commands("", "{at: 2s, do: run, command: a, undo: b, for: 4s, timeout: 3s, target: postgres.primary}",
