@@ -64,6 +64,8 @@ Shape<Facts> facts_shape() {
       .required("operations", &F::operations, count<std::uint64_t>(), "")
       .required("faults", &F::faults, count<std::uint64_t>(), "")
       .required("faults_proved", &F::faults_proved, count<std::uint64_t>(), "")
+      .optional("steps_without_proof", &F::steps_without_proof, count<std::uint64_t>(),
+                "The faults that are steps without a `proof`.")
       .required("fault_s", &F::fault_s, amount(), "")
       .required("services", &F::services, many<Service>(service),
                 "What clients of each workload got outside of declared faults.")

@@ -76,6 +76,7 @@ struct Facts {
   std::vector<Downtime> downtimes = {};         // results before 0.7.0 have none
   bool missed_only_limits = false;              // it failed, and only in checks of downtime, latency or availability
   std::string machine = {};                     // its boot id; empty: not recorded
+  std::uint64_t steps_without_proof = 0;        // among `faults`
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.

@@ -84,7 +84,8 @@ Shape<RunRecord::Fault> fault_shape() {
       .required("name", &F::name, any_text(), "")
       .required("resolved", &F::resolved, any_text(), "")
       .required("proof", &F::proof, any_text(), "Empty: not proven.")
-      .required("ttl_s", &F::ttl_s, amount(), "");
+      .required("ttl_s", &F::ttl_s, amount(), "")
+      .optional("by_exit_code", &F::by_exit_code, flag(), "It is a step whose only proof is its exit code.");
 }
 
 Shape<RunRecord::Service> service_shape() {

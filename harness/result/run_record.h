@@ -59,10 +59,11 @@ struct RunRecord {
     std::vector<BringUpTask> tasks;
   };
   struct Fault {
-    std::string name;      // as asked: "kill vault.leader"
-    std::string resolved;  // the node or nodes that it hit: "vault-0"; empty if none was
-    std::string proof;     // what was measured; empty: not proven
-    double ttl_s = 0;      // after which it would have been undone whatever happened
+    std::string name;                       // as asked: "kill vault.leader"
+    std::string resolved;                   // the node or nodes that it hit: "vault-0"; empty if none was
+    std::string proof;                      // what was measured; empty: not proven
+    double ttl_s = 0;                       // after which it would have been undone whatever happened
+    std::optional<bool> by_exit_code = {};  // true for a step without a `proof`
   };
   // What clients of a workload got outside of declared faults (harness/check/service/service.h).
   struct Service {

@@ -112,6 +112,7 @@ RunRecord record_of(const ArtifactRequest& request) {
   record.bring_up = bring_up_of(request.platform.timings());
   for (const FaultOutcome& fault : request.outcome.faults) {
     record.faults.push_back({fault.name, fault.resolved, fault.proof, seconds(fault.time_to_live)});
+    if (fault.by_exit_code) record.faults.back().by_exit_code = true;
   }
   for (const Service& service : request.outcome.services) {
     record.services.push_back({service.workload, service.operations, service.served, {}});

@@ -55,7 +55,10 @@ Facts facts_of(const RunResult& result) {
     if (engine.engine == kStandIn || engine.is_broken_on_purpose()) facts.stand_ins.push_back(engine.component);
   }
   facts.faults = run.faults.size();
-  for (const RunRecord::Fault& fault : run.faults) facts.faults_proved += fault.proof.empty() ? 0 : 1;
+  for (const RunRecord::Fault& fault : run.faults) {
+    facts.faults_proved += fault.proof.empty() ? 0 : 1;
+    facts.steps_without_proof += fault.by_exit_code.value_or(false) ? 1 : 0;
+  }
   for (const RunRecord::Service& service : run.services)
     facts.services.push_back({service.workload, service.operations, service.served, service.p99_ms});
   for (const CheckResult& check : result.verdict.results) add_check_facts(check, facts);

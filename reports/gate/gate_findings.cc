@@ -295,8 +295,10 @@ RuleFinding chaos(const GateRule& rule, const Cases& cases, const Surroundings&)
     if (test->status == Status::kFailed) finding.offenders.push_back(offender(*test));
     // A fault that is not proven hurt nobody, as far as is known.
     if (test->status != Status::kPassed || attempt->facts.faults_proved < attempt->facts.faults) continue;
+    // A step without a proof may have done nothing.
+    if (attempt->facts.steps_without_proof >= attempt->facts.faults) continue;
     survived_s += attempt->facts.load_s;
-    faults += attempt->facts.faults;
+    faults += attempt->facts.faults - attempt->facts.steps_without_proof;
   }
   const double least = seconds(**rule.limit);
   if (survived_s < least) {

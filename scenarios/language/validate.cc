@@ -14,6 +14,7 @@
 #include "scenarios/language/events/validate_triggers.h"
 #include "scenarios/language/futile_checks.h"
 #include "scenarios/language/network/fault_port.h"
+#include "scenarios/language/steps/commands.h"
 
 namespace chamber::language {
 namespace {
@@ -154,7 +155,10 @@ class Validation {
 
   [[nodiscard]] std::vector<std::string> listed() const {
     std::vector<std::string> names;
-    for (const CheckEntry& check : scenario_.checks) names.push_back(check.kind + " " + *check.subject);
+    for (const CheckEntry& check : scenario_.checks) {
+      names.push_back(check.kind == kCommandCheck ? command_check_name(check, scenario_.checks)
+                                                  : check.kind + " " + *check.subject);
+    }
     return names;
   }
 

@@ -60,6 +60,20 @@ TEST(OwnCommands, ChecksHaveNamesOfTheirOwn) {
   EXPECT_EQ(command_check_name(plan.checks.at(2), plan.checks), "command mine");
 }
 
+TEST(OwnCommands, ABrokenVariantNamesACheckAsTheReportDoes) {
+  const auto naming = [](const std::string& name) {
+    return make_plan({.file = "ours/s.yaml",
+                      .text = "about: A test.\nstack: {postgres: 1}\nduration: 9s\n"
+                              "load: [{workload: postgres.append, rate: 9/s}]\n"
+                              "faults: [{at: 1s, do: run, command: a}]\nchecks: [{command: b, name: my rows}]\n"
+                              "fails_when: {about: Less., set: [duration=8s], checks: [" +
+                              name + "]}"},
+                     standard_vocabulary());
+  };
+  for (const char* const name : {"command", "command my rows", "steps succeeded"}) EXPECT_TRUE(naming(name)) << name;
+  EXPECT_FALSE(naming("command b"));
+}
+
 TEST(OwnCommands, AMistakeHasItsPlaceAndWhatToWrite) {
   const std::vector<std::array<std::string, 4>> cases{
       {"{run: ' '}", "", "", "5:15: write a command"},
