@@ -15,10 +15,12 @@
 #include <unistd.h>
 
 #include <array>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <map>
 #include <set>
+#include <sstream>
 #include <thread>
 
 #include "harness/base/home.h"
@@ -193,6 +195,19 @@ Result<void> build_root(const IsolationOptions& options) {
   if (umount2("/cell/old-root", MNT_DETACH) != 0) return fail_errno(errno, "letting the old root go");
   fs::remove("/cell/old-root");
   return {};
+}
+
+// A node runs as the user, so it could read the logins to that user's clusters.
+Result<void> hide_kubeconfigs() {
+  std::error_code absent;
+  const char* const listed = std::getenv("KUBECONFIG");
+  std::istringstream files(listed == nullptr ? "" : listed);
+  for (std::string file; std::getline(files, file, ':');) {
+    if (fs::is_regular_file(file, absent)) CHAMBER_CHECK(mount_at("/dev/null", file, nullptr, MS_BIND));
+  }
+  const char* const home = std::getenv("HOME");
+  if (home == nullptr || !fs::is_directory(fs::path(home) / ".kube", absent)) return {};
+  return mount_at("tmpfs", fs::path(home) / ".kube", "tmpfs", MS_RDONLY | MS_NOSUID | MS_NODEV, "mode=0555");
 }
 
 Result<void> raise_loopback() {
@@ -376,6 +391,7 @@ Result<Fd> make_node_mounts(const fs::path& folder, const std::vector<std::strin
       CHAMBER_CHECK(mount_at(folder.c_str(), "/node", nullptr, MS_BIND | MS_REC));
       CHAMBER_CHECK(mount_at("tmpfs", "/cell/nodes", "tmpfs", MS_NOSUID | MS_NODEV, "mode=0700"));
       CHAMBER_CHECK(show_read_only(shown, service_credentials()));
+      CHAMBER_CHECK(hide_kubeconfigs());
       Fd mounts(open("/proc/thread-self/ns/mnt", O_RDONLY | O_CLOEXEC));
       if (!mounts.valid()) return fail_errno(errno, "opening the mount namespace");
       return mounts;

@@ -136,6 +136,14 @@ TEST_F(StepsTest, CommandsAreUnprivilegedAndGetNothingOfTheUsersEnvironment) {
   EXPECT_THAT(chamber({"replay", last_run()}).err, testing::StartsWith(listing));
 }
 
+TEST_F(StepsTest, CommandsCannotReadTheUsersKubeconfig) {
+  for (const char* const file : {"home/.kube/config", "staging.yaml", "notes.txt"}) add_file(file, "a token\n");
+  environment_["HOME"] = repository_ / "home";
+  environment_["KUBECONFIG"] = "/no/such/file:" + (repository_ / "staging.yaml").string();
+  const Ended ended = run_steps("", "", "{command: grep -rlx 'a token' ., prints: ./notes.txt, when: end}");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+}
+
 TEST_F(StepsTest, ANetworkFaultReachesTheOperatorOnlyWhereItNamesIt) {
   for (const char* const to : {"", ", to: clients", ", to: operator"}) {
     add_steps("", fmt::format("{{at: 0s, do: partition, target: web-0, for: 3s{}}}, "
