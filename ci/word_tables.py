@@ -83,7 +83,7 @@ def words(head: str, entries: dict[str, Schema], common: typing.Collection[str])
 
 def meaning(language: Language, key: str, schema: Schema) -> str:
     """With its choices, but for those that have a table of their own: targets, budgets and what is broken on purpose."""
-    known = [] if key in ("to", "broken") else language.choices(schema)
+    known = [] if key in ("to", "on", "broken") else language.choices(schema)
     choices = [choice for choice in known if "." not in str(choice["const"])]
     return " ".join([schema["description"], *(f"`{choice['const']}`: {choice['description']}" for choice in choices)])
 
