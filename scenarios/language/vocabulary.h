@@ -79,6 +79,14 @@ struct DetectionCycle {
   std::string about = {};  // "Patroni's ttl is 20 s and its loop_wait 1 s"
 };
 
+// A program for a scenario's own commands that only some forms of a component have.
+struct ClientProgram {
+  std::string name;
+  // What the stack has in place of its server; empty if it has that server.
+  std::string (*replaced_by)(const ResolvedComponent& component);
+  bool needs_built_in = false;  // on the operator's node, which then has its configuration
+};
+
 struct ComponentSpec {
   std::string name;
   std::string doc;
@@ -112,6 +120,7 @@ struct ComponentSpec {
   bool tells_lag = false;                           // it has a lag_observer(), which the check `replication_lag` needs
   std::map<std::string, std::uint16_t> ports = {};  // all of its nodes' ports, by name; empty: not known in advance
   bool has_data_directory = false;                  // for the check `disk_use`, although `wipe` does not apply
+  std::vector<ClientProgram> programs = {};
 };
 
 struct TargetSpec {

@@ -70,30 +70,37 @@ std::vector<PlanRequirement> requirements_of(const Plan& plan, const Vocabulary&
       all.push_back({{Capability::kClientLinks}, "the fault ", fmt::format("{} to {}", *fault.kind, kClients)});
     }
   }
-  // The operator's node has the configuration of the built-in Patroni only.
   for (const WrittenCommand& command : commands_in(plan)) {
-    if (command.on.empty() && command.program() == "patronictl" && plan.stack.nodes("postgres") > 0)
-      all.push_back({{Capability::kProvisioned, "postgres"}, "", "patronictl without `on`"});
+    for (const ComponentSpec& spec : vocabulary.components) {
+      if (!command.on.empty() || plan.stack.nodes(spec.name) == 0) continue;
+      for (const ClientProgram& program : spec.programs) {
+        if (program.needs_built_in && command.program() == program.name)
+          all.push_back({{Capability::kProvisioned, spec.name}, "", program.name + " without `on`"});
+      }
+    }
   }
   return all;
 }
 
 // What the stack has in place of the program's server; empty if nothing replaces it.
-std::string server_in_place_of(const std::string& program, const Plan& plan) {
-  const ResolvedComponent* const vault = plan.stack.find("vault");
-  if (program == "vault" && vault != nullptr && *vault->engine == "openbao") return "OpenBao, whose program is bao";
-  const bool lacks_patroni = setting_of(plan, "postgres", "manager") == "cloudnative-pg";
-  return program == "patronictl" && lacks_patroni ? "CloudNativePG instead of Patroni" : "";
+std::string server_in_place_of(const std::string& name, const Plan& plan, const Vocabulary& vocabulary) {
+  for (const ComponentSpec& spec : vocabulary.components) {
+    const ResolvedComponent* const component = plan.stack.find(spec.name);
+    for (const ClientProgram& program : spec.programs) {
+      if (component != nullptr && program.name == name) return program.replaced_by(*component);
+    }
+  }
+  return "";
 }
 
 // As far as their texts show it.
-std::string why_commands_cannot_run(const SubstrateLimits& substrate, const Plan& plan) {
+std::string why_commands_cannot_run(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
   const bool has_pods = substrate.has(Capability::kPods);
   for (const WrittenCommand& command : commands_in(plan)) {
     const std::string program = command.program();
     if (!has_pods && program == "kubectl")
       return fmt::format("{} runs kubectl, but there is no Kubernetes API; use --on kind", command.path);
-    if (const std::string other = server_in_place_of(program, plan); !other.empty())
+    if (const std::string other = server_in_place_of(program, plan, vocabulary); !other.empty())
       return fmt::format("{} runs {}, but the stack has {}", command.path, program, other);
     const bool is_of_project = program.find('/') != std::string::npos && !program.starts_with('/');
     if (has_pods && !command.on.empty() && (is_of_project || command.text->find("STEP_DIR") != std::string::npos)) {
@@ -144,7 +151,7 @@ bool fits_zones(const Plan& plan, std::int64_t zones) {
 
 std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
   if (std::string why = unmet_requirement(plan, vocabulary, substrate.capabilities()); !why.empty()) return why;
-  if (std::string why = why_commands_cannot_run(substrate, plan); !why.empty()) return why;
+  if (std::string why = why_commands_cannot_run(substrate, plan, vocabulary); !why.empty()) return why;
   for (const ResolvedComponent& component : plan.stack.components) {
     const ReplacedOnPods* const replaced = replaced_on(substrate, plan.stack, vocabulary, component.name);
     if (replaced == nullptr) continue;
