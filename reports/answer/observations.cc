@@ -8,6 +8,7 @@
 
 #include "chaos/fault.h"
 #include "harness/base/utf8.h"
+#include "harness/check/steps/step_notes.h"
 #include "harness/result/data_loss.h"
 #include "reports/answer/symptoms.h"
 #include "reports/evidence/outage_spans.h"
@@ -29,8 +30,11 @@ std::string spoken_list(std::vector<std::string> items) {
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
   const ActionDefinition* const known = find_fault(fault.kind);
   const std::string verb = known == nullptr ? "" : known->spec.verb;
-  std::string text = verb.empty() ? fmt::format("ran \"{}\"", fault.name) : verb + fault.rest_of_name();
-  if (!fault.proved.value_or(false)) return fmt::format("tried \"{}\" at {:.1f} s", fault.name, fault.start_s);
+  const std::string quoted = fault.kind == kStepKind
+                                 ? fmt::format("the step \"{}\"", fault.name.substr(fault.name.find(' ') + 1))
+                                 : fmt::format("\"{}\"", fault.name);
+  std::string text = verb.empty() ? "ran " + quoted : verb + fault.rest_of_name();
+  if (!fault.proved.value_or(false)) return fmt::format("tried {} at {:.1f} s", quoted, fault.start_s);
   for (const RoleSpan& role : timeline.roles) {
     const bool held = role.start_s <= fault.start_s && fault.start_s < role.end_s;
     if (held && is_leading_role(role.role) && fault.name == fault.kind + " " + role.holder) {

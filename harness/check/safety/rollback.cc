@@ -17,6 +17,7 @@ namespace {
 void forget(History& history, const std::function<bool(const Operation&)>& matches) {
   std::erase_if(history.operations,
                 [&](const Operation& operation) { return is(operation, Which::kReads) && matches(operation); });
+  std::erase_if(history.probes, matches);  // some checks take them for reads
   for (Operation& operation : history.operations) {
     if (operation.outcome == Outcome::kOk && matches(operation)) operation.outcome = Outcome::kUnknown;
   }

@@ -6,6 +6,7 @@
 #include "harness/check/recovery/no_crash.h"
 #include "harness/check/recovery/nodes_recovered.h"
 #include "harness/check/testing/test_histories.h"
+#include "harness/history/probe_reads.h"
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/runner/steps/command_rounds.h"
 #include "scenarios/words/words.h"
@@ -125,6 +126,15 @@ TEST_F(StepVerdicts, ARollbackExcusesNoLossBeforeOrAfterIt) {
   read_after_restore("vault.all", 1);
   run_.add("vault.register", 1, Function::kWrite, 0, 3, 25'000, 25'001);
   EXPECT_EQ(judged("linearizable vault.register").judgement, Judgement::kFail);
+}
+
+TEST_F(StepVerdicts, WhatAProbeReadIsJudgedOnItsOwnSideOfARollback) {
+  for (const auto& [read, wanted] : {std::pair(1, Judgement::kPass), std::pair(7, Judgement::kFail)}) {
+    read_after_restore("vault.all", 1);
+    const std::uint16_t label = run_.history().intern(kProbeRead);
+    run_.add("vault.register", 2, Function::kConnect, 0, read, 31'000, 31'001).label = label;
+    EXPECT_EQ(judged("linearizable vault.register").judgement, wanted) << read;
+  }
 }
 
 TEST_F(StepVerdicts, ALostLoginMakesOnlyTheChecksThatNeededItInconclusive) {
