@@ -40,7 +40,7 @@ Shape<RunRecord::Host> host_shape() {
       .required("cpus", &H::cpus, count<int>(), "")
       .required("memory_bytes", &H::memory_bytes, count<Bytes>(), "")
       .required("privilege", &H::privilege, any_text(), "")
-      .optional("boot_id", &H::boot_id, any_text(), "The kernel's, which tells machines apart.");
+      .optional("boot_id", &H::boot_id, any_text(), "The kernel's boot ID, which tells machines apart.");
 }
 
 Shape<RunRecord::Engine> engine_shape() {

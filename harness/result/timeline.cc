@@ -91,6 +91,7 @@ Shape<OutageSpan> outage_span_shape() {
       outage, "length_s", any_number(), [](const O& one) { return one.length_s(); }, "");
   return outage.required("recovered", &O::recovered, flag(), "false: the load ended first.")
       .required("only", &O::only, any_text(), "The one kind of operation that was down for the whole time, or empty.")
+      .optional("only_slow", &O::only_slow, flag(), "true: every request was served, but late.")
       .required("parts", &O::parts, many(outage_part_shape()), "They add up to the outage.");
 }
 

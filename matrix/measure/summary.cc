@@ -246,7 +246,7 @@ document::Shape<DowntimeSummary> downtime_summary_shape() {
           .required("loss_checked", &V::loss_checked, number, "The runs in which a check could count lost writes.")
           .optional("comparison", &V::comparison, comparison_shape(), "With the first variant.")
           .optional("on_other_machines", &V::on_other_machines, document::flag(),
-                    "Than the first variant, which may explain a difference.");
+                    "It did not run on the same machines as the first variant, which may explain a difference.");
   return document::Object<DowntimeSummary>("the downtime of a workload")
       .required("scenario", &DowntimeSummary::scenario, document::any_text(), "")
       .required("workload", &DowntimeSummary::workload, document::any_text(), "")

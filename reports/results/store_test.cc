@@ -35,6 +35,7 @@ class ResultStore : public testing::Test {
     run.versions = "; vault=1.21.0;";
     run.figures = {{run.scenario, "outage vault.register", "s", outage}};
     run.budgets = {6.0};
+    run.machine = "the only one";
     return run;
   }
 
@@ -77,6 +78,24 @@ TEST_F(ResultStore, OlderTablesBecomeTodays) {
   }
   EXPECT_THAT(table_of(store().show("old").value()), HasSubstr("a=1, b=2"));
   EXPECT_EQ(store().list({}, 10).value().rows.size(), 1U);
+}
+
+TEST_F(ResultStore, EveryOlderSchemaKeepsItsRunsAndTakesNewOnes) {
+  for (int version = 1; version < schema_version(); ++version) {
+    SCOPED_TRACE(version);
+    fs::remove_all(folder_);
+    {
+      const auto database = open_database(folder_).value();
+      ASSERT_TRUE(migrate(*database, 1));
+      ASSERT_TRUE(
+          database->run("INSERT INTO chamber_runs VALUES ('old', 'old', 1, 'failover/x', '', '', 'complete', 'local', "
+                        "'2026-01-01', 'passed', '', 'v0', ';', 1, 2, '', '')"));
+      ASSERT_TRUE(migrate(*database, version));
+    }
+    Store kept = store();
+    EXPECT_EQ(kept.add({run("new", "v1", 1)}).value(), 1U);
+    EXPECT_EQ(kept.list({}, 10).value().rows.size(), 2U);
+  }
 }
 
 // Chamber 0.3.0 wrote version 2, which has no verdicts of gates.
@@ -309,7 +328,7 @@ TEST_F(ResultStore, SettingsAreComparedAndNeverAveraged) {
     EXPECT_EQ(row["interval"].size(), 2U);
     EXPECT_THAT(table_of(kept.trend({.scenario = "scenario-0"}).value()), HasSubstr("3.43 to 5.75"));
     EXPECT_THAT(render_page({kept.points({}).value(), {}, {}}),
-                testing::AllOf(HasSubstr("now 1.89 s"), HasSubstr("now 4.54 s")));
+                testing::AllOf(HasSubstr("now 1.89\u00A0s"), HasSubstr("now 4.54\u00A0s")));
   }
 }
 
