@@ -130,7 +130,11 @@ function(_chamber_library name library kind)
     list(REMOVE_ITEM links ${library} ${own})
     set_property(TARGET ${library} PROPERTY ${property} ${links})
   endforeach()
-  _chamber_sources(${library} 1000 ${arg_SOURCES})
+  set(most 1000)
+  if(kind MATCHES "hot$")
+    set(most 48)  # at -O2, all checkers in one unit take a minute and more than 2 GiB
+  endif()
+  _chamber_sources(${library} ${most} ${arg_SOURCES})
 endfunction()
 
 # chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [UNIT LIBRARY] [HOT] [IN_CELL] [HEAVY_TESTS]) for
