@@ -16,6 +16,7 @@
 #include "harness/history/reader.h"
 #include "harness/history/text/edn.h"
 #include "harness/history/text/jsonl.h"
+#include "harness/process/output_directory.h"
 #include "harness/session/run_artifacts.h"
 #include "reports/run/needs_person.h"
 #include "reports/run/render.h"
@@ -102,7 +103,14 @@ Result<int> judge_run(const JudgeCommandOptions& options) {
 }
 
 Result<int> export_as(const ExportCommandOptions& options) {
-  const History history = CHAMBER_TRY(load_any(history_file(options.path))).history;
+  if (options.format != "jsonl" && options.format != "edn" && options.format != "binary")
+    return fail(ErrorKind::kInput, "there is no format '{}'; use jsonl, edn or binary", options.format);
+  const fs::path input = history_file(options.path);
+  if (std::error_code missing; fs::equivalent(input, options.out, missing))
+    return fail(ErrorKind::kInput, "{} is the input, and a history is never overwritten", options.out.string());
+  const History history = CHAMBER_TRY(load_any(input)).history;
+  if (!options.workload.empty() && !history.find_name(options.workload))
+    return fail(ErrorKind::kInput, "{} has no workload '{}'", input.string(), options.workload);
   if (options.format == "binary") {
     if (options.out.empty()) return fail(ErrorKind::kInput, "binary needs --out FILE");
     CHAMBER_CHECK(save_history(history, options.out));
@@ -110,23 +118,19 @@ Result<int> export_as(const ExportCommandOptions& options) {
   }
   std::ofstream file;
   if (!options.out.empty()) {
+    CHAMBER_CHECK(check_output_file(options.out));
     file.open(options.out, std::ios::binary | std::ios::trunc);
     if (!file) return fail(ErrorKind::kInput, "{} can't be written", options.out.string());
   }
   std::ostream& out = options.out.empty() ? std::cout : file;
-  if (options.format == "jsonl") {
-    CHAMBER_CHECK(export_jsonl(history, out));
-  } else if (options.format == "edn") {
-    CHAMBER_CHECK(export_edn(history, options.workload, out));
-  } else {
-    return fail(ErrorKind::kInput, "there is no format '{}'; use jsonl, edn or binary", options.format);
-  }
+  CHAMBER_CHECK(options.format == "jsonl" ? export_jsonl(history, out) : export_edn(history, options.workload, out));
   return 0;
 }
 
 }  // namespace
 
 int judge_command(const JudgeCommandOptions& options) {
+  if (const Result<void> usable = check_output_file(options.html); !usable) return report_error(usable.error());
   std::error_code error;
   const bool is_run = !options.by_model && fs::exists(options.path / "plan.json", error);
   const Result<int> code =

@@ -99,6 +99,10 @@ TEST_F(OutputDirectory, MergeReplacesOnlyAMergedResult) {
   const std::vector<std::string> merge{"matrix", "merge", own};
   expect_refused(merge, theirs());
   expect_refused(merge, own);
+  fs::create_directory(root_ / "saved");
+  for (const char* name : {"result.json", "summary.md", "junit.xml", "matrix.html"})
+    fs::copy(own / name, root_ / "saved");
+  expect_refused(merge, root_ / "saved");
   const int code = into(root_ / "merged", merge).code;
   const std::string summary = text_of(root_ / "merged/summary.md");
   ASSERT_FALSE(summary.empty());
@@ -119,6 +123,22 @@ TEST_F(OutputDirectory, TheGateAndCommandsThatWriteOneFileLeaveOtherFilesAlone) 
   for (const char* name : {"gate.json", "gate.md", "history.jsonl", "results.html"})
     EXPECT_EQ(after.erase(name), 1U) << name;
   EXPECT_EQ(after, before);
+}
+
+TEST_F(OutputDirectory, OneFileNeverReplacesAHistoryOrADatabaseAndAMistakeChangesNothing) {
+  const fs::path run = theirs() / "run";
+  const fs::path results = root_ / "results";
+  fs::copy(kept("0.7.0/run"), run);
+  fs::copy(kept("0.7.0/results"), results);
+  const Listing before = listing(theirs());
+  EXPECT_EQ(into(theirs() / "summary.md", {"export", run, "--as", "json"}).code, 2);
+  EXPECT_EQ(into(theirs() / "summary.md", {"export", run, "--as", "edn", "--workload", "none"}).code, 2);
+  EXPECT_EQ(into(run / "history.bin", {"export", run}).code, 2);
+  EXPECT_EQ(into(run / "history.bin", {"export", kept("0.7.0/run")}).code, 2);
+  EXPECT_EQ(chamber({"check", run, "--html", run / "history.bin"}).code, 2);
+  EXPECT_EQ(listing(theirs()), before);
+  EXPECT_EQ(into(results / "results.db", {"--results", results, "results", "page"}).code, 2);
+  EXPECT_EQ(chamber({"--results", results, "results", "list"}).code, 0);
 }
 
 TEST_F(OutputDirectory, APathCannotLeadAroundTheRule) {

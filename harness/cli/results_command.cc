@@ -9,6 +9,7 @@
 #include "harness/base/whole_file.h"
 #include "harness/document/special_file.h"
 #include "harness/document/timestamp.h"
+#include "harness/process/output_directory.h"
 #include "harness/session/wire_format.h"
 #include "reports/format/escape.h"
 #include "reports/results/page.h"
@@ -59,6 +60,7 @@ Result<int> add_all(Store& store, const ResultsOptions& options) {
 
 Result<int> page(const Store& store, const ResultsOptions& options) {
   const fs::path out = options.out.empty() ? "results.html" : options.out;
+  CHAMBER_CHECK(check_output_file(out));
   const std::string text = results::render_page({.points = CHAMBER_TRY(store.points(options.filter)),
                                                  .marks = CHAMBER_TRY(store.marks(options.filter)),
                                                  .flakes = CHAMBER_TRY(store.flakes(options.filter))});

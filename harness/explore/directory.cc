@@ -60,8 +60,10 @@ Result<Directory> Directory::open(const Request& request) {
   Directory directory;
   directory.path_ = fs::absolute(request.path).lexically_normal();
   const std::string name = request.path.string();
-  CHAMBER_CHECK(create_private_output_directory(directory.path_, holds_search));
   std::error_code problem;
+  // A directory that the user made keeps its mode. Each run in it is private.
+  CHAMBER_CHECK(fs::exists(directory.path_, problem) ? check_output_directory(directory.path_, holds_search)
+                                                     : create_private_output_directory(directory.path_, holds_search));
   directory.lock_ = Fd(::open(directory.path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!directory.lock_.valid()) return fail_errno(errno, "opening {}", name);
   if (flock(directory.lock_.get(), LOCK_EX | LOCK_NB) != 0)

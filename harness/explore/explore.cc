@@ -1,6 +1,7 @@
 #include "harness/explore/explore.h"
 
 #include "harness/base/whole_file.h"
+#include "harness/document/parse.h"
 #include "harness/explore/cell_runner.h"
 #include "harness/explore/plan/scenario_text.h"
 #include "harness/explore/report/render.h"
@@ -150,6 +151,18 @@ class Exploration {
     return {};
   }
 
+  // A file that differs may be an earlier finding that the user has edited.
+  Result<void> copy_findings_here() const {
+    for (const Finding& finding : summary_.findings) {
+      const std::string file = scenario_path(finding);
+      std::error_code problem;
+      if (file.empty() || !std::filesystem::exists(file, problem)) continue;
+      if (CHAMBER_TRY(document::read_text(file)) != CHAMBER_TRY(finding_file(space_, finding)))
+        return fail(ErrorKind::kInput, "{} is there already, so no finding was copied to this directory", file);
+    }
+    return write_findings(".");
+  }
+
   // A candidate that has a file can still turn out to be a duplicate.
   Result<void> remove_files_of_withdrawn(const std::vector<Finding>& findings) const {
     for (const Finding& earlier : summary_.findings) {
@@ -180,7 +193,7 @@ class Exploration {
 
   Answer answer() {
     std::filesystem::path findings_below = options_.out;
-    if (const Result<void> copied = options_.out.empty() ? write_findings(".") : Result<void>(); !copied) {
+    if (const Result<void> copied = options_.out.empty() ? copy_findings_here() : Result<void>(); !copied) {
       progress_.line("warning: " + copied.error().message());
       findings_below = directory_.path();
     }

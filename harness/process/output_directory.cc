@@ -2,7 +2,9 @@
 
 #include <sys/stat.h>
 
+#include <array>
 #include <cerrno>
+#include <fstream>
 
 namespace chamber {
 
@@ -44,6 +46,20 @@ Result<void> create_private_output_directory(const fs::path& path, const IsOwnOu
   if (problem) return fail_errno(problem.value(), "reading {}", path.string());
   if (is_empty && chmod(path.c_str(), 0700) != 0)
     return fail_errno(errno, "restricting the permissions of {}", path.string());
+  return {};
+}
+
+Result<void> check_output_file(const fs::path& path) {
+  std::error_code problem;
+  if (!fs::is_regular_file(path, problem)) return {};  // a pipe must not be read
+  std::string start(16, '\0');
+  std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+  constexpr std::array<std::pair<const char*, const char*>, 2> kStored{
+      {{"CHAMBERH", "a history"}, {"SQLite format 3", "a database"}}};
+  for (const auto& [magic, what] : kStored) {
+    if (start.starts_with(magic))
+      return fail(ErrorKind::kInput, "{} is {}, which is never overwritten; name another file", path.string(), what);
+  }
   return {};
 }
 

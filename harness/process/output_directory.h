@@ -20,6 +20,9 @@ Result<void> create_output_directory(const std::filesystem::path& path, const Is
 // The same for output that others must not read, such as a cell's keys. A new or empty directory gets the mode 0700.
 Result<void> create_private_output_directory(const std::filesystem::path& path, const IsOwnOutput& is_own = {});
 
+// For a command that writes one file, and replaces what the user names: kInput when that is a history or a database.
+[[nodiscard]] Result<void> check_output_file(const std::filesystem::path& path);
+
 // Whether the directory can be listed and `fits` accepts each of its entries.
 [[nodiscard]] bool all_entries(const std::filesystem::path& directory,
                                const std::function<bool(const std::filesystem::path&)>& fits);
