@@ -43,6 +43,10 @@ Result<void> write_new(const fs::path& name, const std::string& text) {
   if (fresh == nullptr) {
     if (errno != EEXIST) return fail(ErrorKind::kInput, "writing {}: {}", file.string(), errno_text(errno));
     say(fmt::format("{} is there already\n", shown(file)));
+    const bool names_one_checkout =
+        document::read_text(file).value_or("").starts_with(kSchemaComment + std::string("/"));
+    if (names_one_checkout && text.starts_with(kSchemaComment))
+      say("  Its first line works only on one machine. Write: " + text.substr(0, text.find('\n') + 1));
     return {};
   }
   const bool written = std::fwrite(text.data(), 1, text.size(), fresh) == text.size();
@@ -157,6 +161,8 @@ Result<void> init(const InitOptions& options) {
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
     CHAMBER_CHECK(copy_new(ready / file, folder / file, folder));
   }
+  const std::vector<fs::path> updated = CHAMBER_TRY(update_schema_copies(folder));
+  for (const fs::path& schema : updated) say(shown(schema) + " was updated\n");
   if (options.ci == "github") {
     CHAMBER_CHECK(copy_new(ready / "github.yml", fs::current_path() / ".github/workflows/chamber.yml", folder));
   }

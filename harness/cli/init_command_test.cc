@@ -95,6 +95,20 @@ TEST_F(Repository, BeginsWithWhatRunsAtOnce) {
   EXPECT_THAT(judged.err, Not(HasSubstr("gate.yaml"))) << "the gate can be read";
 }
 
+TEST_F(Repository, OnlyInitUpdatesTheSchemasAndSaysWhichLinesToChange) {
+  write(".chamber/.schemas/service.json", "{}");
+  write(".chamber/.schemas/scenario.json", "{}");
+  const std::string gate = "# yaml-language-server: $schema=/home/me/chamber/harness/schemas/gate.json\n";
+  write(".chamber/gate.yaml", gate);
+  ASSERT_EQ(run([] { return new_command("ours/mine", "vault-leader-killed"); }).code, 0);
+  EXPECT_EQ(text_of(".chamber/.schemas/scenario.json"), "{}");
+  const Ended begun = init();
+  EXPECT_THAT(begun.out, HasSubstr(".chamber/.schemas/service.json was updated\n"));
+  EXPECT_EQ(text_of(".chamber/.schemas/service.json"), text_of(home_ / "harness/schemas/service.json"));
+  EXPECT_THAT(begun.out, HasSubstr("Write: # yaml-language-server: $schema=.schemas/gate.json\n"));
+  EXPECT_EQ(text_of(".chamber/gate.yaml"), gate);
+}
+
 TEST_F(Repository, GetsTheServersThatAMatrixNeeds) {
   const auto servers_for = [&](const std::string& scenarios) {
     write(".chamber/matrix/some.yaml",

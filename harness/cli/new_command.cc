@@ -95,14 +95,27 @@ Result<std::string> schema_line(const fs::path& file, const std::string& schema,
   const fs::path ours = (fs::absolute(home_folder()) / "harness/schemas" / schema).lexically_normal();
   if (project.empty() || !is_in(project)) return line(is_in(home_folder()) ? ours.lexically_relative(folder) : ours);
   const fs::path copy = (fs::absolute(project) / kSchemaCopies / schema).lexically_normal();
-  const std::string text = CHAMBER_TRY(document::read_text(ours));
-  if (document::read_text(copy).value_or("") != text) {
-    std::error_code error;
+  if (std::error_code error; !fs::exists(copy, error)) {
     fs::create_directories(copy.parent_path(), error);
     if (error) return fail(ErrorKind::kInput, "making {}: {}", copy.parent_path().string(), error.message());
-    CHAMBER_CHECK(write_whole(copy, text, {.mode = 0644}));
+    CHAMBER_CHECK(write_whole(copy, CHAMBER_TRY(document::read_text(ours)), {.mode = 0644}));
   }
   return line(copy.lexically_relative(folder));
+}
+
+Result<std::vector<fs::path>> update_schema_copies(const fs::path& project) {
+  std::vector<fs::path> updated;
+  std::error_code error;
+  for (const auto& ours : fs::directory_iterator(home_folder() / "harness/schemas", error)) {
+    const fs::path copy = project / kSchemaCopies / ours.path().filename();
+    if (!fs::exists(copy, error)) continue;
+    const std::string text = CHAMBER_TRY(document::read_text(ours.path()));
+    if (document::read_text(copy).value_or("") == text) continue;
+    CHAMBER_CHECK(write_whole(copy, text, {.mode = 0644}));
+    updated.push_back(copy);
+  }
+  std::ranges::sort(updated);
+  return updated;
 }
 
 int new_command(const std::string& name, const std::string& from) {

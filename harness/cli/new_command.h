@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "harness/base/result.h"
 
@@ -12,9 +13,12 @@ namespace chamber {
 inline constexpr const char* kSchemaComment = "# yaml-language-server: $schema=";
 
 // That line for `file`. A file in `project` is committed and opened on other machines, so its line names a copy of the
-// schema in the project, which this writes or updates. A file in our own data names harness/schemas/<schema> by a
+// schema in the project, which this writes if it is missing. A file in our own data names harness/schemas/<schema> by a
 // relative path, and any other file by the absolute one.
 [[nodiscard]] Result<std::string> schema_line(const std::filesystem::path& file, const std::string& schema,
                                               const std::filesystem::path& project);
+
+// Replaces the project's copies that differ from this version's schemas, and returns them.
+Result<std::vector<std::filesystem::path>> update_schema_copies(const std::filesystem::path& project);
 
 }  // namespace chamber
