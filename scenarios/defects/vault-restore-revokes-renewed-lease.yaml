@@ -6,6 +6,7 @@ setup:
   - run: >-
       vault write database/roles/reports db_name=postgres default_ttl=8s max_ttl=24h
       creation_statements="CREATE ROLE \"{{name}}\" LOGIN PASSWORD '{{password}}' VALID UNTIL '{{expiration}}'"
+      revocation_statements='DROP ROLE IF EXISTS "{{name}}"'
 load:
   - {workload: vault.database_credentials, rate: 5/s, timeout: 3s}
 faults:

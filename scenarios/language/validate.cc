@@ -15,6 +15,7 @@
 #include "scenarios/language/futile_checks.h"
 #include "scenarios/language/network/fault_port.h"
 #include "scenarios/language/steps/commands.h"
+#include "scenarios/language/steps/validate_commands.h"
 
 namespace chamber::language {
 namespace {
@@ -51,6 +52,10 @@ class Validation {
       mistakes_.add(scenario_.load.back().rate.source,
                     fmt::format("a total rate of {}/s is too high; write at most {}/s", sum, kRateBounds.most));
     }
+  }
+
+  void setup() {
+    for (const SetupEntry& entry : scenario_.setup) parameters(entry.parameters, command_parameters({}));
   }
 
   void faults() {
@@ -127,7 +132,7 @@ class Validation {
     std::map<std::string, Source> seen;
     for (const CheckEntry& check : scenario_.checks) {
       const CheckSpec& spec = *vocabulary_.check(check.kind);
-      subject(check, spec);
+      if (check.kind != kCommandCheck) subject(check, spec);
       if (!spec.needs.empty()) need_component(spec.needs, spec.name, check.subject.source);
       parameters(check.parameters, spec.parameters);
       if (check.kind == "errors") error_classes(check);
@@ -462,9 +467,11 @@ class Validation {
 
 void validate(const Scenario& scenario, const ResolvedStack& stack, const Vocabulary& vocabulary, Mistakes& mistakes) {
   Validation validation(scenario, stack, vocabulary, mistakes);
+  validation.setup();
   validation.load();
   validation.faults();
   validation.checks();
+  validate_commands(scenario, vocabulary, mistakes);
   validation.fails_when();
   validation.skip_invariants();
   validation.known_defects();

@@ -69,6 +69,7 @@ void FaultInjection::record(EventKind kind, const std::string& detail, Instant a
 }
 
 void FaultInjection::not_done(const Error& why, Instant started, bool may_be_done) {
+  if (language::is_step(entry_)) subject_ = fmt::format("{} {}", language::kStep, language::step_name(entry_));
   const std::string text = NotProvenNote{why.message(), may_be_done}.text();
   record(EventKind::kFaultStart, "", started);
   record(EventKind::kFaultNotProved, text);

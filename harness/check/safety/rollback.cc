@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "harness/check/steps/step_notes.h"
 #include "harness/check/violations.h"
 #include "harness/check/windows.h"
 
@@ -77,11 +78,13 @@ CheckResult check_outside(const History& history, const std::vector<Window>& per
 CheckResult check_around_steps(const History& history, const std::vector<StepRollback>& rollbacks,
                                const std::string& workload, const std::function<CheckResult(const History&)>& check) {
   const std::vector<FaultRecord> faults = fault_records(history);
+  const std::vector<StepNote> ran = step_notes(history);
   std::vector<Window> periods;
   std::vector<Window> undone;
   for (const FaultRecord& fault : faults) {
     const auto rollback = std::ranges::find(rollbacks, fault.index, &StepRollback::by);
-    if (rollback == rollbacks.end()) continue;
+    // A step that never ran took nothing back.
+    if (rollback == rollbacks.end() || std::ranges::count(ran, fault.index, &StepNote::fault) == 0) continue;
     const auto earlier = std::ranges::find(faults, rollback->to, &FaultRecord::index);
     if (earlier == faults.end()) continue;
     periods.push_back(fault);

@@ -63,7 +63,7 @@ TEST(OwnCommands, ChecksHaveNamesOfTheirOwn) {
 TEST(OwnCommands, ABrokenVariantNamesACheckAsTheReportDoes) {
   const auto naming = [](const std::string& name) {
     return make_plan({.file = "ours/s.yaml",
-                      .text = "about: A test.\nstack: {postgres: 1}\nduration: 9s\n"
+                      .text = "name: s\nabout: A test.\nstack: {postgres: 1}\nduration: 9s\n"
                               "load: [{workload: postgres.append, rate: 9/s}]\n"
                               "faults: [{at: 1s, do: run, command: a}]\nchecks: [{command: b, name: my rows}]\n"
                               "fails_when: {about: Less., set: [duration=8s], checks: [" +

@@ -56,7 +56,7 @@ class StepVerdicts : public testing::Test {
   }
 
   // Writes at 1 s and 12 s, a snapshot at 10 s, its restore at 20 s, and a read at 30 s.
-  CheckResult read_after_restore(const std::string& target, std::optional<std::int64_t> read) {
+  CheckResult read_after_restore(const std::string& target, std::optional<std::int64_t> read, bool restore_ran = true) {
     plan(
         fmt::format("{{at: 10s, do: run, command: a, as: s0}}, "
                     "{{at: 20s, do: run, command: b, target: {}, rolls_back_to: s0}}",
@@ -64,9 +64,16 @@ class StepVerdicts : public testing::Test {
     run_ = {};
     run_.add("vault.register", 1, Function::kWrite, 0, 1, 1000, 1001);
     run_.add("vault.register", 1, Function::kWrite, 0, 2, 12'000, 12'001);
-    run_.add("vault.register", 1, Function::kRead, 0, read, 30'000, 30'001);
+    run_.add("vault.register", 1, Function::kRead, 0, read, 30'000, 30'001).final = true;
     step(0, 10);
-    step(1, 20);
+    if (restore_ran) {
+      step(1, 20);
+    } else {
+      for (const EventKind kind : {EventKind::kFaultStart, EventKind::kFaultNotProved, EventKind::kFaultEnd}) {
+        run_.event(20'000, EventKind::kNote, std::string(kFaultNote), fault_note(1, "run", {}));
+        run_.event(20'000, kind, "run s1");
+      }
+    }
     return judged("linearizable vault.register");
   }
 
@@ -117,6 +124,7 @@ TEST_F(StepVerdicts, ARollbackExcusesOnlyWritesToItsTargetSinceTheNamedStep) {
   EXPECT_THAT(excused.summary, HasSubstr("1 acknowledged writes since run s0 were rolled back"));
   EXPECT_EQ(read_after_restore("vault.all", std::nullopt).judgement, Judgement::kFail);
   EXPECT_EQ(read_after_restore("postgres.all", 1).judgement, Judgement::kFail);
+  EXPECT_EQ(read_after_restore("vault.all", 1, false).judgement, Judgement::kFail);
 }
 
 TEST_F(StepVerdicts, ARollbackExcusesNoLossBeforeOrAfterIt) {
@@ -132,7 +140,7 @@ TEST_F(StepVerdicts, WhatAProbeReadIsJudgedOnItsOwnSideOfARollback) {
   for (const auto& [read, wanted] : {std::pair(1, Judgement::kPass), std::pair(7, Judgement::kFail)}) {
     read_after_restore("vault.all", 1);
     const std::uint16_t label = run_.history().intern(kProbeRead);
-    run_.add("vault.register", 2, Function::kConnect, 0, read, 31'000, 31'001).label = label;
+    run_.add("vault.register", 2, Function::kConnect, 0, read, 29'000, 29'001).label = label;
     EXPECT_EQ(judged("linearizable vault.register").judgement, wanted) << read;
   }
 }
