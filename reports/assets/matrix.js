@@ -19,10 +19,10 @@ const worstFirst = [1, 3, 2, 4, 5, 6, 0];
 const cells = data.cells.map((row) => {
   const at = axes.length;
   const cell = { values: row.slice(0, at), status: row[at], attempts: row[at + 1], seconds: row[at + 2],
-    id: row[at + 3], why: data.texts[row[at + 4]], link: null };
+    id: row[at + 3], name: row[at + 4], why: data.texts[row[at + 5]], link: null };
   cell.kind = cell.status === 0 && cell.attempts > 1 ? 6 : cell.status;
-  const link = row[at + 5];
-  if (typeof link === "number") cell.link = `${data.texts[link]}cells/${cell.id}/${row[at + 6]}/report.html`;
+  const link = row[at + 6];
+  if (typeof link === "number") cell.link = `${data.texts[link]}cells/${cell.id}/${row[at + 7]}/report.html`;
   if (typeof link === "string") cell.link = link;
   return cell;
 });
@@ -104,7 +104,7 @@ function drawMap(chosen) {
   const body = rows.map((row, y) => element("tr", {}, element("th", { scope: "row" }, nameOf(view.rows, row)),
     ...columns.map((column, x) => {
       const counts = sums.get(row)[x];
-      if (worst(counts) === undefined) return element("td", {}, element("span", { class: "none" }, "·", element("span", { class: "hidden" }, "no cell")));
+      if (worst(counts) === undefined) return element("td", {}, element("span", { class: "none" }, "·", element("span", { class: "hidden" }, "no case")));
       return element("td", {}, heatButton(row, column, counts, [y, x]));
     })));
   const table = element("table", { class: "heat" }, element("caption", { class: "hidden" }, caption),
@@ -144,13 +144,13 @@ function drawList(chosen) {
   const rows = order.slice(0, view.shown).map((cell) => {
     const kind = kinds[cell.kind];
     const style = cell.kind === 0 ? "pass" : cell.kind === 1 || cell.kind === 3 ? "fail" : "inconclusive";
-    const name = cell.link ? element("a", { href: cell.link }, cell.id) : cell.id;
+    const name = cell.link ? element("a", { href: cell.link }, cell.name) : cell.name;
     const attempts = cell.attempts > 1 ? `${cell.attempts} attempts` : "";
     return element("tr", {}, element("td", { class: `status ${style}` }, `${kind.sign} ${kind.word}`),
-      element("td", {}, name), element("td", {}, cell.why), element("td", {}, attempts),
+      element("td", { title: cell.id }, name), element("td", {}, cell.why), element("td", {}, attempts),
       element("td", { class: "number" }, cell.attempts > 0 ? timeText(cell.seconds) : ""));
   });
-  const heads = ["Status", "Cell", "Why", "Attempts", "Time"];
+  const heads = ["Status", "Case", "Why", "Attempts", "Time"];
   const table = element("table", { class: "cells" },
     element("thead", {}, element("tr", {}, ...heads.map((text) => element("th", { scope: "col" }, text)))),
     element("tbody", {}, ...rows));

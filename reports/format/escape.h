@@ -13,7 +13,8 @@ namespace chamber {
 // JSON text for a <script type="application/json"> block: no byte of it can end the block or open a comment.
 [[nodiscard]] std::string escape_json_block(std::string_view json);
 
-// For one cell of a Markdown table: one line, no markup, no mention, no link.
+// For a table cell, a list item or a paragraph of Markdown: one line, no markup, no mention, no link. Summaries are
+// also read as plain text, so a character is escaped only where Markdown would interpret it.
 [[nodiscard]] std::string escape_markdown(std::string_view text);
 
 // For a terminal: no control sequences, one line.

@@ -37,8 +37,26 @@ TEST(Escape, AJsonBlockKeepsItsMeaningAndCannotEnd) {
 
 TEST(Escape, MarkdownHasNoCellsLinksMentionsOrMarkup) {
   EXPECT_EQ(escape_markdown("a|b\nc"), "a&#124;b c");
-  EXPECT_EQ(escape_markdown("[x](http://y) @all `z` <b>"),
-            "&#91;x&#93;(http&#58;//y) &#64;all &#96;z&#96; &#60;b&#62;");
+  EXPECT_EQ(escape_markdown("[x](http://y) @all `z` <b>"), R"(\[x\](http&#58;//y) &#64;all \`z\` &#60;b>)");
+  for (const auto& [text, escaped] : std::vector<std::pair<std::string, std::string>>{
+           {"see #12 at www.example.test", "see &#35;12 at www&#46;example.test"},
+           {"_a_ __b__ *c* ~d~", R"(\_a\_ \_\_b\_\_ \*c\* \~d\~)"},
+           {"a ![b](c) [d][e] [^f] [[g]]", R"(a ![b\](c) [d\][e] \[^f] \[[g]])"},
+           {"&lt; :x: $a$", R"(\&lt; &#58;x: \$a$)"},
+           {R"(a\| b\)", R"(a\\&#124; b\\)"},
+           {"> a", R"(\> a)"},
+           {"     - a", R"( \- a)"},
+           {"---", R"(\---)"},
+           {"12) a", R"(12\) a)"}}) {
+    EXPECT_EQ(escape_markdown(text), escaped);
+  }
+}
+
+TEST(Escape, MarkdownLeavesOrdinaryTextReadable) {
+  for (const std::string text :
+       {"no_lost_acks postgres.append: 0 lost at 12:00:03", "raft.election_budget: 3 * 1 s -> 3 s", "zitadel >=4",
+        "write(k4, 31) ok [14.201s … 14.207s]", "a < b <= c & d", "--set faults[0].for=20s", "2.31 s", "-1", R"(a\b)"})
+    EXPECT_EQ(escape_markdown(text), text);
 }
 
 TEST(Escape, ATerminalGetsNoControlSequence) {

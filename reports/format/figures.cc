@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 
 #include "harness/base/clock.h"
@@ -67,6 +69,18 @@ std::string milliseconds_text(double milliseconds) {
 
 std::string plural(std::uint64_t count, std::string_view one) {
   return fmt::format("{} {}{}", count_text(count), one, count == 1 ? "" : "s");
+}
+
+bool is_space_before_unit(std::string_view text, std::size_t at) {
+  constexpr auto kUnits = std::to_array<std::string_view>(
+      {"%", "ns", "µs", "ms", "s", "min", "h", "B", "kB", "MB", "GB", "KiB", "MiB", "GiB", "TiB"});
+  if (at == 0 || at >= text.size() || text[at] != ' ') return false;
+  if (std::isdigit(static_cast<unsigned char>(text[at - 1])) == 0) return false;
+  const std::string_view rest = text.substr(at + 1);
+  return std::ranges::any_of(kUnits, [rest](std::string_view unit) {
+    if (!rest.starts_with(unit)) return false;
+    return rest.size() == unit.size() || std::isalnum(static_cast<unsigned char>(rest[unit.size()])) == 0;
+  });
 }
 
 BudgetText budget_text(const Budget& budget) {

@@ -18,6 +18,10 @@ namespace chamber {
 [[nodiscard]] std::string milliseconds_text(double milliseconds);  // "210 µs", "3.1 ms", "2.31 s"
 [[nodiscard]] std::string plural(std::uint64_t count, std::string_view one);  // "1 check", "2 checks"
 
+// Whether the character at `at` is a space that separates a number from its unit, as in "2.31 s". A line must not end
+// there.
+[[nodiscard]] bool is_space_before_unit(std::string_view text, std::size_t at);
+
 // What was seen and what was allowed, with as many digits as it takes to tell a broken budget from its limit.
 struct BudgetText {
   std::string observed;  // "2.31 s"

@@ -4,6 +4,8 @@
 
 #include <limits>
 
+#include "reports/format/html_page.h"
+
 namespace chamber {
 namespace {
 
@@ -37,6 +39,14 @@ TEST(Figures, ABrokenBudgetNeverLooksKept) {
   EXPECT_EQ(share.limit, "at least 99 %");
   const BudgetText never = budget_text({"outage", 15, std::numeric_limits<double>::infinity(), "s", "", true});
   EXPECT_EQ(never.observed, "inf s");
+}
+
+TEST(Figures, APageKeepsANumberWithItsUnit) {
+  html::Page page;
+  page.body = R"(<p title="1 s">2 s, 3 MiB/s and 4 %, but 5 seals</p><code>echo 6 s</code><p>7 ms</p>)";
+  const std::string joined =
+      "<p title=\"1 s\">2\u00A0s, 3\u00A0MiB/s and 4\u00A0%, but 5 seals</p><code>echo 6 s</code><p>7\u00A0ms</p>";
+  EXPECT_NE(html::page(page).find(joined), std::string::npos);
 }
 
 }  // namespace

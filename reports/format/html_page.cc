@@ -4,6 +4,7 @@
 
 #include "harness/net/auth/base64.h"
 #include "reports/format/escape.h"
+#include "reports/format/figures.h"
 
 namespace chamber::html {
 namespace {
@@ -14,6 +15,24 @@ std::string policy_hash(std::string_view hex) {
   for (std::size_t i = 0; i < hex.size(); i += 2)
     digest += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, 16));
   return "'sha256-" + base64_encode(digest) + "'";
+}
+
+// Puts a no-break space between each number and its unit. Tags stay as they are, and so do commands and log lines,
+// which people copy.
+std::string with_units_joined(std::string_view body) {
+  std::string out;
+  out.reserve(body.size());
+  for (std::size_t at = 0; at < body.size();) {
+    std::size_t end = at + 1;
+    if (body[at] == '<') {
+      const std::string_view tag = body.substr(at);
+      const char* const closing = tag.starts_with("<code") ? "</code>" : tag.starts_with("<pre") ? "</pre>" : ">";
+      end = std::min(body.find(closing, at), body.size());
+    }
+    out += is_space_before_unit(body, at) ? "\u00A0" : body.substr(at, end - at);
+    at = end;
+  }
+  return out;
 }
 
 }  // namespace
@@ -35,7 +54,7 @@ std::string page(const Page& page) {
   out.append(page.style);
   out += fmt::format("</style>\n</head>\n<body>\n<a class=\"skip\" href=\"#{}\">{}</a>\n<main>\n", page.skip,
                      page.skip_text);
-  out += page.body;
+  out += with_units_joined(page.body);
   if (page.script.empty()) return out + "</main>\n</body>\n</html>\n";
   out += "</main>\n<div id=\"announce\" class=\"hidden\" aria-live=\"polite\"></div>\n";
   out += fmt::format("<script type=\"application/json\" id=\"data\">{}</script>\n", escape_json_block(page.data));

@@ -110,7 +110,7 @@ TEST_F(GateOmissions, EveryFlakeIsNamedAlsoWhenTheGateSaysYes) {
   for (const std::string& text :
        {render_gate_text(verdict), render_gate_markdown(verdict), render_gate_json(verdict)}) {
     for (std::size_t i = 0; i < 12; ++i)
-      EXPECT_THAT(text, testing::ContainsRegex(fmt::format("scenario-{}(:|&#58;) attempt 1 failed", i)));
+      EXPECT_THAT(text, testing::ContainsRegex(fmt::format("scenario-{}: attempt 1 failed", i)));
   }
 }
 

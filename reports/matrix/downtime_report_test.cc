@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
+#include <regex>
 
 #include "reports/matrix/matrix_report.h"
 #include "reports/matrix/test_matrices.h"
@@ -16,8 +17,8 @@ using testing::HasSubstr;
 
 TEST(DowntimeReport, EveryFormatHasARowForEachSettingAndTheDifference) {
   const matrix::MatrixResult result = test_tuning();
-  for (const std::string& text :
-       {downtime_for_terminal(result), render_matrix_markdown(result), render_matrix_html(result)}) {
+  const std::string page = std::regex_replace(render_matrix_html(result), std::regex("\u00A0"), " ");
+  for (const std::string& text : {downtime_for_terminal(result), render_matrix_markdown(result), page}) {
     EXPECT_THAT(text, AllOf(HasSubstr("1.93 s"), HasSubstr("3.43 s to 5.75 s"), HasSubstr("7 of 7"),
                             HasSubstr("detection 4.25 s"), HasSubstr("worse")));
   }

@@ -4,7 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <set>
+
+#include "reports/matrix/case_names.h"
 
 namespace chamber {
 namespace {
@@ -13,23 +14,11 @@ std::vector<std::string> lines_or(const std::vector<std::string>& lines, const c
   return lines.empty() ? std::vector<std::string>{otherwise} : lines;
 }
 
-// Without the last axis, which is the scenario.
-std::set<std::size_t> varying_axes(const std::vector<matrix::CaseResult>& cases) {
-  std::set<std::size_t> axes;
-  for (const matrix::CaseResult& test : cases) {
-    const std::vector<std::string>& first = cases.front().values;
-    for (std::size_t i = 0; i + 1 < std::min(first.size(), test.values.size()); ++i) {
-      if (test.values[i] != first[i]) axes.insert(i);
-    }
-  }
-  return axes;
-}
-
-std::string impact_title(const matrix::CaseResult& test, const std::set<std::size_t>& axes) {
+std::string impact_title(const matrix::CaseResult& test, const std::vector<std::size_t>& axes) {
   if (test.values.empty()) return test.id;
   std::vector<std::string> values;
-  for (std::size_t i = 0; i < test.values.size(); ++i) {
-    if (axes.contains(i)) values.push_back(test.values[i]);
+  for (const std::size_t axis : axes) {
+    if (axis + 1 < test.values.size()) values.push_back(test.values[axis]);  // the last is the scenario
   }
   return values.empty() ? test.values.back() : fmt::format("{} ({})", test.values.back(), fmt::join(values, ", "));
 }
@@ -37,7 +26,7 @@ std::string impact_title(const matrix::CaseResult& test, const std::set<std::siz
 }  // namespace
 
 std::vector<ImpactRow> impact_rows(const matrix::MatrixResult& result) {
-  const std::set<std::size_t> axes = varying_axes(result.cases);
+  const std::vector<std::size_t> axes = varying_axes(result.cases);
   std::vector<ImpactRow> rows;
   bool has_platform = false;
   for (const matrix::CaseResult& test : result.cases) {

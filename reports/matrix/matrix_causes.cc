@@ -54,7 +54,7 @@ std::vector<CauseGroup> group_by_cause(const MatrixResult& result) {
   return sorted;
 }
 
-std::vector<std::string> case_notices(const std::vector<CaseResult>& cases) {
+std::vector<std::string> case_notices(const std::vector<CaseResult>& cases, const CaseNames& names) {
   constexpr std::size_t kMostNamed = 3;
   std::map<std::string, std::vector<std::string>> ids_by_text;
   for (const CaseResult& test : cases) {
@@ -73,6 +73,7 @@ std::vector<std::string> case_notices(const std::vector<CaseResult>& cases) {
   for (auto& [text, ids] : ids_by_text) {
     const std::string more = ids.size() > kMostNamed ? fmt::format(" and {} more", ids.size() - kMostNamed) : "";
     ids.resize(std::min(ids.size(), kMostNamed));
+    for (std::string& id : ids) id = names.of(id);
     notices.push_back(fmt::format("{}{}: {}", fmt::join(ids, ", "), more, text));
   }
   return notices;

@@ -78,9 +78,6 @@ std::string head(const MatrixResult& result) {
   if (result.of > 1) {
     out += fmt::format("<p class=\"notice\"><b>One shard.</b> This is shard {} of {}.</p>\n", result.shard, result.of);
   }
-  for (const std::string& note : result.notes) {
-    out += fmt::format("<p class=\"notice\">{}</p>\n", escape_markup(note));
-  }
   return out;
 }
 
@@ -106,7 +103,7 @@ std::string link_of(const CaseResult& test, const std::string& label) {
   return fmt::format("<a href=\"{}\"><code>{}</code></a>", escape_markup(link), id);
 }
 
-std::string group_html(const CauseGroup& group) {
+std::string group_html(const CauseGroup& group, const CaseNames& names) {
   std::string out =
       fmt::format("<li class=\"card cause\"><p class=\"{} state\">{} · {}</p><h3>{}</h3>", style_of(group.status),
                   to_string(group.status), plural(group.cases.size(), "case"), escape_markup(group.why));
@@ -117,7 +114,7 @@ std::string group_html(const CauseGroup& group) {
   }
   out += "<p class=\"small soft\">";
   for (std::size_t i = 0; i < std::min(group.cases.size(), kCasesOfGroup); ++i) {
-    out += (i > 0 ? ", " : "") + link_of(*group.cases[i], group.cases[i]->id);
+    out += (i > 0 ? ", " : "") + link_of(*group.cases[i], names.of(group.cases[i]->id));
   }
   if (group.cases.size() > kCasesOfGroup) {
     out += fmt::format(" and {} more", count_text(group.cases.size() - kCasesOfGroup));
@@ -145,10 +142,10 @@ std::string impact_html(const MatrixResult& result) {
   return out + "</tbody></table></div>\n";
 }
 
-std::string causes(const std::vector<CauseGroup>& groups) {
+std::string causes(const std::vector<CauseGroup>& groups, const CaseNames& names) {
   if (groups.empty()) return "";
   std::string out = "<h2 id=\"causes\">Failures by cause</h2>\n<ul class=\"causes\">\n";
-  for (std::size_t i = 0; i < std::min(groups.size(), kMostOnPage); ++i) out += group_html(groups[i]);
+  for (std::size_t i = 0; i < std::min(groups.size(), kMostOnPage); ++i) out += group_html(groups[i], names);
   out += "</ul>\n";
   if (groups.size() > kMostOnPage) {
     out += fmt::format("<p class=\"soft\">{} more causes are in the list of cases.</p>\n",
@@ -157,8 +154,9 @@ std::string causes(const std::vector<CauseGroup>& groups) {
   return out;
 }
 
-std::string notices_html(const MatrixResult& result) {
-  const std::vector<std::string> notices = case_notices(result.cases);
+std::string notices_html(const MatrixResult& result, const CaseNames& names) {
+  std::vector<std::string> notices = result.notes;
+  std::ranges::move(case_notices(result.cases, names), std::back_inserter(notices));
   if (notices.empty()) return "";
   std::string out = "<h2>Notes, known defects and checks that are not enforced</h2>\n<ul class=\"evidence\">\n";
   for (std::size_t i = 0; i < std::min(notices.size(), kMostOnPage); ++i) {
@@ -171,8 +169,9 @@ std::string notices_html(const MatrixResult& result) {
 }
 
 // What the script fills.
-std::string places() {
-  return "<h2 id=\"map-head\">Cases</h2>\n"
+std::string places(const CaseNames& names) {
+  const std::string shared = escape_markup(names.shared_text());
+  return "<h2 id=\"map-head\">Cases</h2>\n" + (shared.empty() ? "" : "<p class=\"soft\">" + shared + "</p>\n") +
          "<noscript><p class=\"notice\">The map and the list of cases are drawn by this page's own "
          "script.</p></noscript>\n"
          "<form id=\"filters\" class=\"filters\" aria-label=\"Filters\" hidden></form>\n"
@@ -217,9 +216,9 @@ class Texts {
   json all_ = json::array();
 };
 
-// {"axes": [{"name", "values"}], "texts": […], "cases": [[value of each axis…, status, attempts, seconds, id, why,
-// link]]}; values, why and the usual link's beginning are numbers of texts.
-std::string data_of(const MatrixResult& result) {
+// {"axes": [{"name", "values"}], "texts": […], "cases": [[value of each axis…, status, attempts, seconds, id, name,
+// why, link]]}; values, why and the usual link's beginning are numbers of texts.
+std::string data_of(const MatrixResult& result, const CaseNames& names) {
   json axes = json::array();
   std::vector<Texts> values(result.axes.size());
   Texts texts;
@@ -232,6 +231,7 @@ std::string data_of(const MatrixResult& result) {
     row.push_back(test.attempts.size());
     row.push_back(std::round(test.seconds() * 10) / 10);
     row.push_back(test.id);
+    row.push_back(names.of(test.id));
     row.push_back(texts.index(utf8::shortened(telling == nullptr ? test.why : telling->why, kMostWhy)));
     // The link is nearly always <base>cells/<id>/<number>/report.html: only the base is told.
     const std::string link = telling == nullptr ? "" : telling->link();
@@ -254,6 +254,7 @@ std::string data_of(const MatrixResult& result) {
 }  // namespace
 
 std::string render_matrix_html(const MatrixResult& result) {
+  const CaseNames names(result);
   html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), word_of(result)),
                   .style = kMatrixStyle,
                   .style_sha256 = kMatrixStyleSha256,
@@ -262,11 +263,11 @@ std::string render_matrix_html(const MatrixResult& result) {
                   .skip = "map-head",
                   .skip_text = "Skip to the cases",
                   .body = head(result),
-                  .data = data_of(result)};
+                  .data = data_of(result, names)};
   page.body += (result.is_measurement ? downtime_html(result) : impact_html(result)) + figures(result);
-  page.body += causes(group_by_cause(result));
-  page.body += notices_html(result);
-  page.body += places();
+  page.body += causes(group_by_cause(result), names);
+  page.body += places(names);
+  page.body += notices_html(result, names);
   if (!result.is_measurement) page.body += downtime_html(result);
   page.body += left_out(result);
   page.body += fmt::format("<footer>On {} cores with {} of memory.</footer>\n", result.host.cpus,

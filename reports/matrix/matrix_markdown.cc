@@ -35,9 +35,13 @@ std::string verdict(const MatrixResult& result) {
   return fmt::format("{} {}", sign, word);
 }
 
-// Rows by the first axis, columns by the second: what a reader of a pull request wants to see at once.
+// The rows and columns are the first two axes that vary. The scenario is the last axis, and has the rows if it is among
+// them.
 std::string map_of(const MatrixResult& result) {
-  if (result.axes.size() < 2 || result.cases.empty()) return "";
+  std::vector<std::size_t> axes = varying_axes(result.cases);
+  if (axes.empty() || axes.back() >= result.axes.size()) return "";
+  axes.resize(std::min<std::size_t>(axes.size(), 2));
+  if (axes.back() + 1 == result.axes.size()) std::ranges::reverse(axes);
   std::vector<std::string> rows;
   std::vector<std::string> columns;
   std::map<std::pair<std::string, std::string>, std::array<std::uint64_t, matrix::kStatuses>> counts;
@@ -45,11 +49,14 @@ std::string map_of(const MatrixResult& result) {
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   };
   for (const CaseResult& test : result.cases) {
-    add(rows, test.values[0]);
-    add(columns, test.values[1]);
-    ++counts[{test.values[0], test.values[1]}].at(static_cast<std::size_t>(test.status));
+    const std::string& row = test.values[axes.front()];
+    const std::string column = axes.size() > 1 ? test.values[axes.back()] : "cases";
+    add(rows, row);
+    add(columns, column);
+    ++counts[{row, column}].at(static_cast<std::size_t>(test.status));
   }
-  std::string out = fmt::format("\n| {} |", escape_markdown(result.axes[0] + " / " + result.axes[1]));
+  const std::string corner = result.axes[axes.front()] + (axes.size() > 1 ? " / " + result.axes[axes.back()] : "");
+  std::string out = fmt::format("\n| {} |", escape_markdown(corner));
   for (const std::string& column : columns) out += fmt::format(" {} |", escape_markdown(column));
   out += "\n|---|";
   for (std::size_t i = 0; i < columns.size(); ++i) out += "---|";
@@ -82,17 +89,18 @@ std::string impact_markdown(const std::vector<ImpactRow>& rows) {
   return out;
 }
 
-std::string names_of(const std::vector<const CaseResult*>& cases) {
+std::string names_of(const std::vector<const CaseResult*>& cases, const CaseNames& case_names) {
   std::string names;
   for (std::size_t i = 0; i < std::min(cases.size(), kMostCases); ++i) {
-    names += (i > 0 ? ", " : "") + escape_markdown(cases[i]->id);
+    names += (i > 0 ? ", " : "") + escape_markdown(case_names.of(cases[i]->id));
   }
   if (cases.size() > kMostCases) names += fmt::format(" and {} more", cases.size() - kMostCases);
   return names;
 }
 
-std::string notices_markdown(const MatrixResult& result) {
-  const std::vector<std::string> notices = case_notices(result.cases);
+std::string notices_markdown(const MatrixResult& result, const CaseNames& names) {
+  std::vector<std::string> notices = result.notes;
+  std::ranges::move(case_notices(result.cases, names), std::back_inserter(notices));
   if (notices.empty()) return "";
   std::string out = "\n**Notes, known defects and checks that are not enforced:**\n\n";
   for (std::size_t i = 0; i < std::min(notices.size(), kMostNotices); ++i) {
@@ -113,7 +121,8 @@ std::string left_out_markdown(const MatrixResult& result) {
 std::string render_matrix_markdown(const MatrixResult& result) {
   std::string out = fmt::format("### {}: matrix {}\n\n{}, in {}.\n", verdict(result), escape_markdown(result.matrix),
                                 cases_text(result), seconds_text(result.wall_s));
-  for (const std::string& note : result.notes) out += fmt::format("\n> {}\n", escape_markdown(note));
+  const CaseNames names(result);
+  if (const std::string shared = names.shared_text(); !shared.empty()) out += escape_markdown(shared) + "\n";
   if (result.of > 1) out += fmt::format("\nShard {} of {}.\n", result.shard, result.of);
   const std::vector<ImpactRow> impacts = impact_rows(result);
   if (!result.is_measurement) out += impacts.empty() ? map_of(result) : impact_markdown(impacts);
@@ -123,7 +132,7 @@ std::string render_matrix_markdown(const MatrixResult& result) {
   for (std::size_t i = 0; i < std::min(groups.size(), kMostInText); ++i) {
     const CauseGroup& group = groups[i];
     out += fmt::format("| {} {} | {} | {} | {} |\n", sign(group.status), to_string(group.status), group.cases.size(),
-                       escape_markdown(group.why), names_of(group.cases));
+                       escape_markdown(group.why), names_of(group.cases, names));
   }
   if (groups.size() > kMostInText)
     out += fmt::format("\n{} more causes are in the report.\n", groups.size() - kMostInText);
@@ -133,10 +142,11 @@ std::string render_matrix_markdown(const MatrixResult& result) {
   }
   if (!flakes.empty()) out += "\n**Flakes**, which passed only on a retry:\n\n";
   for (std::size_t i = 0; i < std::min(flakes.size(), kMostFlakes); ++i) {
-    out += fmt::format("- {}: {}\n", escape_markdown(flakes[i]->id), escape_markdown(flakes[i]->attempts.front().why));
+    out += fmt::format("- {}: {}\n", escape_markdown(names.of(flakes[i]->id)),
+                       escape_markdown(flakes[i]->attempts.front().why));
   }
   if (flakes.size() > kMostFlakes) out += fmt::format("- and {} more\n", flakes.size() - kMostFlakes);
-  return out + notices_markdown(result) + left_out_markdown(result);
+  return out + notices_markdown(result, names) + left_out_markdown(result);
 }
 
 }  // namespace chamber

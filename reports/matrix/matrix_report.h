@@ -7,6 +7,7 @@
 
 #include "harness/base/result.h"
 #include "matrix/result.h"
+#include "reports/matrix/case_names.h"
 
 namespace chamber {
 
@@ -27,7 +28,8 @@ struct CauseGroup {
 [[nodiscard]] std::vector<CauseGroup> group_by_cause(const matrix::MatrixResult& result);
 
 // One line for each overridden setting, outcome of a known defect and unenforced check, with the cases that have it.
-[[nodiscard]] std::vector<std::string> case_notices(const std::vector<matrix::CaseResult>& cases);
+[[nodiscard]] std::vector<std::string> case_notices(const std::vector<matrix::CaseResult>& cases,
+                                                    const CaseNames& names = {});
 
 // "112 of 120 cases passed, 3 failed, 5 were not run; 2 flakes".
 [[nodiscard]] std::string cases_text(const matrix::MatrixResult& result);

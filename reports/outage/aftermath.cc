@@ -20,7 +20,7 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, LogTexts tex
     if (const std::size_t at = text.find("NEW"); at != std::string::npos) text.replace(at, 3, ready.node);
     if (const std::size_t at = text.find("OLD"); at != std::string::npos) text.replace(at, 3, term.holder);
   }
-  std::set<std::string> seen;  // a later repetition is not about this failover
+  std::set<std::pair<std::string, std::string>> seen;  // a later repetition is not about this failover
   std::optional<Milestone> last;
   bool has_found = false;
   for (const Milestone& line : logged_milestones(run, texts, "", from_s, until_s)) {
@@ -29,9 +29,9 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, LogTexts tex
           return (fault.targets(line.node) || fault.targets(ready.node)) && fault.lasts &&
                  fault.overlaps(ready.at_s, line.at_s);
         });
-    const bool is_of_new = line.evidence.find(texts.front()) != std::string::npos;
+    const bool is_of_new = line.marker.find(texts.front()) != std::string::npos;
     // The old holder can be dropped, found again and still be in use when the new one is ready.
-    const bool is_repeated = (is_of_new || line.at_s > ready.at_s) && !seen.insert(line.evidence).second;
+    const bool is_repeated = (is_of_new || line.at_s > ready.at_s) && !seen.emplace(line.node, line.marker).second;
     if (is_repeated || was_held_up) continue;
     has_found = has_found || is_of_new;
     last = line;

@@ -23,6 +23,16 @@ TEST_F(OutagePartsTest, ATimerIsNamedOnlyIfTheLengthFits) {
   EXPECT_EQ(split("rows", 4, 16), "unattributed 12");
 }
 
+TEST_F(OutagePartsTest, QuotesTheWholeLineThatMarksAStepUnlessItsLogHasASecret) {
+  fault("kill postgres-0", 4, 30);
+  promote(12, "postgres-1");
+  split("rows", 4, 14);
+  EXPECT_THAT(parts_.front().evidence, HasSubstr("postgres-1 logged \"Request failed to a member, password="));
+  record_.secrets.reset();
+  split("rows", 4, 14);
+  EXPECT_THAT(parts_.front().evidence, testing::EndsWith("postgres-1 logged a line with \"Request failed to\""));
+}
+
 TEST_F(OutagePartsTest, ALowerTtlKeepsPatronisRules) {
   const auto remedy_for = [&](double ttl_s, const std::string& settings) {
     forget();

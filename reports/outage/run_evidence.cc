@@ -136,7 +136,8 @@ void add_log_lines(FoundLogLines found, RunEvidence& run) {
   const auto node_of = [](const std::string& source) { return source.substr(0, source.find('.')); };
   for (ServerLogs::Line& line : found.wanted) {
     const std::string node = node_of(line.source);
-    if (has_true_time(node, line.at_s)) run.lines.push_back({line.at_s, node, std::move(line.text)});
+    if (has_true_time(node, line.at_s))
+      run.lines.push_back({line.at_s, node, std::move(line.text), found.quotable.contains(line.source)});
   }
   for (const auto& [all, kept] :
        {std::pair(&found.warnings, &run.warnings), std::pair(&found.ordinary, &run.ordinary_lines)}) {

@@ -51,7 +51,8 @@ struct RunEvidence {
   struct LogLine {
     double at_s = 0;
     std::string node;
-    std::string text;  // may hold secrets, so it is never shown
+    std::string text;        // may hold secrets, so it is never shown as it is
+    bool may_quote = false;  // the run found none of its own secrets in this log
   };
 
   language::Plan plan;

@@ -4,6 +4,8 @@
 #include <span>
 #include <utility>
 
+#include "reports/run/log_line.h"
+
 namespace chamber {
 namespace {
 
@@ -53,6 +55,13 @@ std::string add_polled_takeovers(const RunEvidence& run, const FailoverSteps& st
   return first;
 }
 
+// The whole message, because the text that marks a step is often only its beginning.
+std::string milestone_quote(const RunEvidence::LogLine& line, const std::string& text) {
+  const std::string message = line.may_quote ? quoted_warning({line.at_s, line.node, warning_message(line.text)}) : "";
+  if (message.find(text) == std::string::npos) return fmt::format("{} logged a line with \"{}\"", line.node, text);
+  return fmt::format("{} logged \"{}\"", line.node, message);
+}
+
 }  // namespace
 
 Milestone fault_began(const RunEvidence::Fault& fault) {
@@ -71,8 +80,7 @@ std::vector<Milestone> logged_milestones(const RunEvidence& run, const LogTexts&
     if (!node.empty() && line->node != node) continue;
     const auto text =
         std::ranges::find_if(texts, [&](const std::string& one) { return line->text.find(one) != std::string::npos; });
-    if (text != texts.end())
-      found.push_back({line->at_s, line->node, fmt::format("{} logged \"{}\"", line->node, *text), true});
+    if (text != texts.end()) found.push_back({line->at_s, line->node, milestone_quote(*line, *text), true, *text});
   }
   return found;
 }

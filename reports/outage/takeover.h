@@ -20,6 +20,7 @@ struct Milestone {
   std::string node;
   std::string evidence;  // a clause: 'vault-1 logged "election won"'
   bool is_logged = false;
+  std::string marker = {};  // the text by which its log line was found
 };
 
 [[nodiscard]] Milestone fault_began(const RunEvidence::Fault& fault);

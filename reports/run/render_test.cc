@@ -122,10 +122,11 @@ TEST(Html, VerdictComesFirstThenChecksThenCharts) {
   EXPECT_LT(verdict, checks);
   EXPECT_LT(checks, time);
   EXPECT_LT(time, setting);
-  EXPECT_THAT(page, AllOf(HasSubstr("6 of 6 checks passed"), HasSubstr("2.03 s"), HasSubstr("at most 15 s"),
-                          HasSubstr("<code id=\"command\">chamber run vault-leader-killed --seed 7</code>"),
-                          HasSubstr("raft.election_budget of the live configuration"), HasSubstr("1.21.0"),
-                          HasSubstr("5.2 % of one core during the load (including 2.08 % in the network stacks")));
+  EXPECT_THAT(page,
+              AllOf(HasSubstr("6 of 6 checks passed"), HasSubstr("2.03\u00A0s"), HasSubstr("at most 15\u00A0s"),
+                    HasSubstr("<code id=\"command\">chamber run vault-leader-killed --seed 7</code>"),
+                    HasSubstr("raft.election_budget of the live configuration"), HasSubstr("1.21.0"),
+                    HasSubstr("5.2\u00A0% of one core during the load (including 2.08\u00A0% in the network stacks")));
 }
 
 TEST(Html, TheSameReportGivesTheSameBytes) {
@@ -145,7 +146,7 @@ TEST(StandIn, IsToldWithItsReason) {
   report.record.engines[4].source = "Go module, because zitadel could not be had: no route to <host>";
   EXPECT_THAT(render_html(report),
               HasSubstr("server: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
-  EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had&#58; no route to &#60;host&#62;."));
+  EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had: no route to &#60;host>."));
   EXPECT_THAT(verdict_table(report), HasSubstr("not as the real server; the report says why\n"));
 }
 
@@ -469,6 +470,19 @@ TEST(Files, AFailedWriteLeavesTheOldReport) {
     ++entries;
   }
   EXPECT_EQ(entries, 1U);
+}
+
+TEST(VerdictTable, ANumberStaysWithItsUnitAtAnyWidth) {
+  Verdict verdict;
+  CheckResult& result = verdict.results.emplace_back();
+  result.check = "outage vault.register";
+  result.judgement = Judgement::kPass;
+  result.summary = "The parts of the outage were detection 2.94 s, election 33.9 ms and client recovery 10.8 ms.";
+  TableOptions options;
+  for (options.width = 40; options.width < 110; ++options.width) {
+    EXPECT_THAT(verdict_lines(verdict, options),
+                AllOf(HasSubstr("2.94 s,"), HasSubstr("33.9 ms"), HasSubstr("10.8 ms.")));
+  }
 }
 
 }  // namespace

@@ -214,6 +214,7 @@ FoundLogLines find_log_lines(const std::filesystem::path& folder, const RunRecor
   for (const std::filesystem::path& path : log_paths(folder / "logs")) {
     const std::string source = path.stem().string();
     const bool may_quote = is_free_of_secrets(record, path);
+    if (may_quote) found.quotable.insert(source);
     const bool wants_ordinary = may_quote && nodes.contains(source.substr(0, source.find('.')));
     WarningCollector warnings(found.warnings);
     WarningCollector ordinary(found.ordinary);

@@ -51,6 +51,7 @@ struct FoundLogLines {
   std::vector<ServerLogs::Line> wanted;  // not redacted, so they must not be shown
   std::vector<LoggedWarning> warnings;   // only from files that may be quoted
   std::vector<LoggedWarning> ordinary;   // likewise
+  std::set<std::string> quotable;        // the sources of those files
 };
 
 // The warnings up to `until_s`, the lines that contain one of the texts, and the ordinary lines of `nodes`.

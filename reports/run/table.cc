@@ -33,7 +33,7 @@ class Writer {
     return options_.colour ? fmt::format("\x1b[2m{}\x1b[0m", text) : std::string(text);
   }
 
-  // Foreign text from `indent` on, broken at spaces.
+  // Foreign text from `indent` on, broken at spaces. A number stays with its unit.
   [[nodiscard]] std::string wrapped(std::string_view text, std::size_t indent, bool dimmed = true) const {
     const std::size_t width = std::max<std::size_t>(options_.width, indent + 20) - indent;
     const std::string safe = escape_terminal(text);
@@ -45,7 +45,8 @@ class Writer {
     };
     std::string_view rest = safe;
     while (!rest.empty()) {
-      const std::size_t space = std::min(rest.find(' '), rest.size());
+      std::size_t space = std::min(rest.find(' '), rest.size());
+      if (is_space_before_unit(rest, space)) space = std::min(rest.find(' ', space + 1), rest.size());
       const std::string_view word = rest.substr(0, space);
       rest.remove_prefix(std::min(rest.size(), space + 1));
       if (!line.empty() && utf8::length(line) + 1 + utf8::length(word) > width) end_line();

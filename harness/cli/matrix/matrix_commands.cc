@@ -56,7 +56,11 @@ constexpr document::Limits kPlanLimits = {.bytes = 256 << 20};
 Result<fs::path> matrix_file(const std::string& name) {
   fs::path path(name);
   if (document::is_yaml_name(path) || path.extension() == ".json") return path;
-  return language::own_or_ours("matrix" / fs::path(name + ".yaml"), "matrix" / fs::path(name + ".yaml"));
+  path = CHAMBER_TRY(language::own_or_ours("matrix" / fs::path(name + ".yaml"), "matrix" / fs::path(name + ".yaml")));
+  if (std::error_code error; fs::exists(path, error) || error) return path;
+  std::vector<std::string> known;
+  for (const auto& file : matrix_files()) known.push_back(file.first);
+  return fail(ErrorKind::kInput, "there is no matrix {}{}", document::quote(name), document::did_you_mean(name, known));
 }
 
 Result<matrix::Plan> whole_plan_of(const MatrixOptions& options) {
@@ -171,11 +175,15 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
     std::fputs(fmt::format("{:13} {}\n", "left out", escape_terminal(group.text())).c_str(), stdout);
   }
   for (const CauseGroup& group : group_by_cause(result)) {
-    std::fputs(fmt::format("{:13} {} × {}\n", to_string(group.status), group.cases.size(), group.why).c_str(), stdout);
+    std::fputs(
+        fmt::format("{:13} {} × {}\n", to_string(group.status), group.cases.size(), escape_terminal(group.why)).c_str(),
+        stdout);
   }
-  for (const std::vector<std::string>& notes : {case_notices(result.cases), result.notes}) {
+  const CaseNames names(result);
+  for (const std::vector<std::string>& notes : {case_notices(result.cases, names), result.notes}) {
     for (const std::string& note : notes) std::fputs(fmt::format("! {}\n", escape_terminal(note)).c_str(), stdout);
   }
+  if (const std::string shared = names.shared_text(); !shared.empty()) std::puts(escape_terminal(shared).c_str());
   if (result.exit_code() == 0 && result.count(matrix::Status::kFailed) > 0)
     std::puts("The failed runs only missed a limit, so the measurement is complete.");
   std::fputs(fmt::format("{}: {}\nreport: {}\n", result.matrix, cases_text(result), (folder / kMatrixHtmlFile).string())
@@ -235,7 +243,7 @@ Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {
   }
   running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
   running.interrupted = [] { return interrupted(); };
-  MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+  MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
   matrix::MatrixResult result = CHAMBER_TRY(matrix::run(made, running, view));
   CHAMBER_CHECK(write_whole(out / kPlanFile, matrix::to_json(made).dump(1)));
   CHAMBER_CHECK(costs.save(costs_file));
@@ -327,7 +335,7 @@ Result<int> run_as_job(const MatrixOptions& options) {
   CHAMBER_CHECK(check_output_directory(job.folder));
   const auto kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(options.job.context));
   matrix::MatrixResult result = CHAMBER_TRY([&] {
-    MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style());
+    MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
     return matrix::run_job(made, kubectl, job, view);
   }());
   CHAMBER_CHECK(report(result, job.folder, options.common));

@@ -69,7 +69,8 @@ void MatrixView::draw() {
   for (const matrix::RunningCase& test : progress_.running) {
     if (lines_ > kMostLines) break;
     const std::string again = test.attempt > 1 ? fmt::format(", attempt {}", test.attempt) : "";
-    std::fputs((cut(fmt::format("  {:6.1f}s  {}{}", test.seconds, test.id, again), width) + "\n").c_str(), stderr);
+    std::fputs((cut(fmt::format("  {:6.1f}s  {}{}", test.seconds, names_.of(test.id), again), width) + "\n").c_str(),
+               stderr);
     ++lines_;
   }
   std::fflush(stderr);
@@ -77,11 +78,11 @@ void MatrixView::draw() {
 
 void MatrixView::began(const matrix::Case& test, int attempt) {
   if (style_ != ProgressStyle::kPlain) return;
-  line(fmt::format("begin         {}{}", test.id, attempt > 1 ? fmt::format(" (attempt {})", attempt) : ""));
+  line(fmt::format("begin         {}{}", names_.of(test.id), attempt > 1 ? fmt::format(" (attempt {})", attempt) : ""));
 }
 
 void MatrixView::retried(const matrix::Case& test, const matrix::Attempt& attempt) {
-  line(fmt::format("{:13} {} ({}): {}; it is run again", to_string(attempt.status), test.id,
+  line(fmt::format("{:13} {} ({}): {}; it is run again", to_string(attempt.status), names_.of(test.id),
                    seconds_text(attempt.seconds), escape_terminal(attempt.why)));
 }
 
@@ -92,8 +93,8 @@ void MatrixView::ended(const matrix::CaseResult& test) {
   const std::string why = reason.empty() ? "" : ": " + escape_terminal(reason);
   const std::string word = test.flaky() ? "flaky" : std::string(to_string(test.status));
   const bool colours = style_ == ProgressStyle::kTerminal;
-  line(fmt::format("{}{:13}{} {} ({}){}", colours ? colour(test.status) : "", word, colours ? "\x1b[0m" : "", test.id,
-                   seconds_text(test.seconds()), why));
+  line(fmt::format("{}{:13}{} {} ({}){}", colours ? colour(test.status) : "", word, colours ? "\x1b[0m" : "",
+                   names_.of(test.id), seconds_text(test.seconds()), why));
 }
 
 void MatrixView::note(const std::string& text) {

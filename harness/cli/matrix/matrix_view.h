@@ -7,12 +7,13 @@
 #include "harness/base/clock.h"
 #include "harness/session/progress.h"
 #include "matrix/job/collector.h"
+#include "reports/matrix/case_names.h"
 
 namespace chamber {
 
 class MatrixView : public matrix::JobWatcher {
  public:
-  explicit MatrixView(ProgressStyle style) : style_(style), begin_(now()) {}
+  MatrixView(ProgressStyle style, const matrix::Plan& plan) : style_(style), names_(plan), begin_(now()) {}
   ~MatrixView() override { clear(); }
   MatrixView(const MatrixView&) = delete;
   MatrixView& operator=(const MatrixView&) = delete;
@@ -29,6 +30,7 @@ class MatrixView : public matrix::JobWatcher {
   void draw();
 
   ProgressStyle style_;
+  CaseNames names_;
   Instant begin_;
   matrix::Progress progress_;
   std::size_t ended_ = 0;
