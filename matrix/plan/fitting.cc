@@ -124,6 +124,16 @@ Result<Fitted> Fitter::varied(const Fitted& base, const std::string& scenario,
   return refuse((wrong == assignments.end() ? assignments.front() : *wrong).source, made.misfit);
 }
 
+std::optional<double> Fitter::load_seconds(const std::vector<std::string>& arguments) const {
+  Result<language::PlanRequest> request = sources_.catalogue.request(arguments.front());
+  if (!request) return std::nullopt;
+  for (std::size_t i = 1; i + 1 < arguments.size(); ++i) {
+    if (arguments[i] == "--set") request->overrides.push_back(arguments[i + 1]);
+  }
+  const auto plan = language::make_plan(*request, reader_);
+  return plan ? std::optional(seconds(*plan->duration)) : std::nullopt;
+}
+
 Result<Fitted> Fitter::with_overrides(StackOverrides overrides, const std::string& scenario) const {
   Fitted fitted;
   fitted.overrides = std::move(overrides);

@@ -57,6 +57,9 @@ class Fitter {
   [[nodiscard]] Result<Fitted> varied(const Fitted& base, const std::string& scenario,
                                       const std::vector<Assignment>& assignments) const;
 
+  // The length of the load with the `--set` among these arguments of `chamber run`. None if they are wrong.
+  [[nodiscard]] std::optional<double> load_seconds(const std::vector<std::string>& arguments) const;
+
  private:
   [[nodiscard]] Result<Fitted> with_overrides(StackOverrides overrides, const std::string& scenario) const;
   [[nodiscard]] Result<language::Scenario> read_once(const std::string& name);

@@ -355,6 +355,13 @@ class Planner {
       test.arguments.insert(test.arguments.end(), {"--set", override_text});
     }
     for (std::size_t i = 0; i < axes_.size(); ++i) apply_axis(axes_[i].name, values[i], fitted, test);
+    // Another version can have longer timeouts, which lengthen the scenario.
+    const auto sets = static_cast<std::size_t>(std::ranges::count(test.arguments, "--set"));
+    if (sets > fitted.overrides.arguments.size() && values[axis("phase")] == kComplete) {
+      const double longer_s = fitter_.load_seconds(test.arguments).value_or(fitted.load_s) - fitted.load_s;
+      test.estimate.seconds += longer_s;
+      test.limit_s += 2 * std::max(0.0, longer_s);
+    }
     if (matrix_.run.limit) test.limit_s = seconds(**matrix_.run.limit);
     if (auto says = digests_.of(test)) {
       test.says = *std::move(says);

@@ -86,6 +86,24 @@ class AskedFor : public testing::Test {
   const std::filesystem::path folder_ = std::filesystem::temp_directory_path() / ("chamber-asked-" + random_hex(6));
 };
 
+TEST_F(AskedFor, AVersionWithLongerTimeoutsLengthensTheEstimateAndTheLimit) {
+  const auto environments = read_environments(
+      "environments: {live: {about: x}}\nconfigurations: {c: {about: x, components: named}}", "e.yaml");
+  const auto matrix = read_matrix(
+      "name: m\nabout: x\naxes: {environment: [live], configuration: [c], versions: {patroni: [pinned, current]}, "
+      "scenario: [failover/postgres-primary-killed]}",
+      "m.yaml");
+  const auto catalogue = language::Catalogue::open("scenarios");
+  const auto plan =
+      make_plan(matrix.value(), {environments.value(), catalogue.value(), language::standard_vocabulary()});
+  ASSERT_TRUE(plan) << plan.error().message();
+  ASSERT_EQ(plan->cases.size(), 2U);
+  // The longest case is first. Its load takes 67.5 s and not 27 s.
+  EXPECT_THAT(plan->cases[0].id, HasSubstr(".current."));
+  EXPECT_DOUBLE_EQ(plan->cases[0].estimate.seconds - plan->cases[1].estimate.seconds, 40.5);
+  EXPECT_DOUBLE_EQ(plan->cases[0].limit_s - plan->cases[1].limit_s, 81);
+}
+
 TEST_F(AskedFor, ANamedScenarioWithoutACaseIsRequiredAndNotRun) {
   const auto pods = ElementsAre(StartsWith("live.c.local.complete.pods: not on local: the fault cordon"));
   EXPECT_THAT(not_run(kEvery, "required: [{scenario: [t/plain, t/pods]}]"), pods);
