@@ -67,9 +67,8 @@ TEST(Object, TellsAllMistakesInOneGo) {
             "a:1:52: \"gren\" is not a colour; did you mean \"green\"?\n"
             "a:1:58: unknown key \"size\" in an item; known: clients, colour, name, rate, wait");
   EXPECT_EQ(complaint(item_object().shape(), "[1]"), "a:1:1: expected an item, found a list");
-  EXPECT_EQ(
-      complaint(item_object().shape(), "{name: [], rate: }"),
-      "a:1:8: expected a name, found a list\na:1:12: the key \"rate\" has no value; write one, or remove the key");
+  EXPECT_EQ(complaint(item_object().shape(), "{name: [], rate: }"),
+            "a:1:8: expected a name, found a list\na:1:12: the key \"rate\" has no value; write one: How often.");
 }
 
 TEST(Object, WritesWhatReadsBackTheSame) {

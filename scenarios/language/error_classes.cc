@@ -23,7 +23,9 @@ bool is_error_class(const WorkloadSpec& workload, const std::string& name) {
 
 std::span<const ErrorClassMeaning> error_class_meanings() {
   static constexpr auto kMeanings = std::to_array<ErrorClassMeaning>({
-      {"timeout", "No answer came within the load's `timeout`. A write may still have been applied."},
+      {"timeout",
+       "No answer came within the load's `timeout`. A write may still have been applied. It includes operations that "
+       "never got a free client, which the history shows as `not begun`."},
       {"not sent", "No connection could be opened, so the request certainly had no effect."},
       {"no connection",
        "No connection to the database or server could be opened, so the request certainly had no effect."},
@@ -34,15 +36,17 @@ std::span<const ErrorClassMeaning> error_class_meanings() {
       {kAnySqlstate, "PostgreSQL answered with this error code, such as 25006 for a write on a read-only node."},
       {kAnyS3Code, "The object store answered with this S3 error code, such as SlowDownWrite."},
       {"conflict",
-       "The server refused the request by its own rules: a lost check-and-set, a serialization failure or a revoked "
-       "credential. It counts as served."},
-      {"sealed", "The Vault node that got the request is sealed."},
-      {"no active node", "No Vault node was known to be the leader."},
-      {"redirected", "A Vault standby redirected the request instead of serving it."},
+       "The server refused the request by its own rules: a lost compare-and-set, a serialization failure, a deadlock, "
+       "or a rejected token or login. It counts as served."},
+      {"sealed", "The Vault node that got the request is sealed (503)."},
+      {"no active node", "No Vault node was known to be the leader (500)."},
+      {"redirected", "A Vault standby redirected the request instead of serving it (307)."},
       {"turned away", "PostgreSQL refused the password that Vault had for a static role."},
       {"no address", "chamber found no address at which to try the database credentials."},
       {"no log", "A Vault node's audit log could not be read."},
-      {"pool exhausted", "All of the client's database connections were in use until its timeout."},
+      {"pool exhausted",
+       "The operation waited for a connection of chamber's pool until its timeout, or while newer ones were served, "
+       "and nothing was sent. `timeout` in `only` or `never` includes it."},
       {"refused", "Redis answered with an error, such as LOADING."},
       {"torn object", "An object was cut short, or was a mix of two writes."},
       {"denied object", "The object store said that an acknowledged object does not exist."},
@@ -51,13 +55,19 @@ std::span<const ErrorClassMeaning> error_class_meanings() {
       {"no file", "The application's secret file could not be read."},
       {"no number", "The answer had no whole number where the workload had written one."},
       {"list out of order",
-       "A service returned the elements of a list in another order than they were appended or read before."},
+       "A service returned the elements of a list in another order than they were appended or read before. That fails "
+       "`valid_reads`."},
+      {"bad body", "The answer of your own service broke a rule of `good` in its service file."},
+      {"no such user", "A lookup of identity.users did not find the user."},
       {"no key", "The client could not make its token request with its machine key."},
       {"no key set", "The identity server's signing keys could not be fetched."},
       {"not looked up",
-       "The identity server refused a token, but a second request did not confirm that it is invalid."},
-      {"ID token refused", "An ID token did not verify against the identity server's signing keys."},
-      {"access token refused", "The identity server's userinfo endpoint refused an access token."},
+       "The identity server refused a token, but a second request did not confirm that it is invalid. The node may "
+       "only have lacked its database."},
+      {"ID token refused",
+       "An ID token did not verify against the application's cached copy of the identity server's signing keys."},
+      {"access token refused",
+       "The identity server's userinfo endpoint refused an access token, but the refresh succeeded."},
       {"refresh refused",
        "A refresh was refused, and the login's access token stopped working with it. A load balancer may have sent the "
        "refresh twice."},

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/document/suggest/near_words.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/steps/commands.h"
 #include "scenarios/language/where.h"
@@ -196,8 +197,9 @@ Result<std::string> explain_part(const Vocabulary& vocabulary, std::string_view 
     for (const std::string& line : event->logs) text += fmt::format("  log text: {}\n", line);
   }
   if (!text.empty()) return text;
-  return fail(ErrorKind::kInput, "there is no part '{}'{}", name,
-              document::did_you_mean(std::string(name), all_names(vocabulary)));
+  const std::string near = document::suggest_near_words(name, all_names(vocabulary));
+  return fail(ErrorKind::kInput, "there is no part '{}'{} `chamber explain` also knows settings and other words", name,
+              near.empty() ? ";" : near);
 }
 
 Result<std::vector<Word>> words_of(const Vocabulary& vocabulary, std::string_view kind) {

@@ -40,7 +40,7 @@ std::span<const AutomaticCheck> automatic_checks() {
        "inconclusive, and no other check can fail"},
       {"history complete", "The history has its end marker, so the recorder was not cut short.", "inconclusive"},
       {"steps succeeded", "Every `do: run` step and its `undo` exited with 0 in time.",
-       "fail; the evidence has the command's exit code and output"},
+       "fail, with the command's exit code and output as evidence; inconclusive if a step did not run"},
       {"no other alert", "No alert fires that the scenario's `alerted` checks do not expect.", "fail"},
       {"driver", "A workload's driver followed the protocol during the load. It is shown only if it did not.",
        "inconclusive; the evidence quotes what the driver printed"},

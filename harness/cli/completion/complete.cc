@@ -31,7 +31,9 @@ class TypedLine {
   explicit TypedLine(const CLI::App& app) : command_(&app) {}
 
   void add(const std::string& word) {
-    if (after_equals_) {
+    if (word == "help" && waiting_ == nullptr && command_named(word) != nullptr) {
+      asks_for_help_ = true;
+    } else if (after_equals_) {
       after_equals_ = false;
     } else if (word == "=") {
       after_equals_ = waiting_ == nullptr;  // bash cuts NAME=PATH in three; --on=kind goes on with the option's value
@@ -52,6 +54,7 @@ class TypedLine {
   }
 
   [[nodiscard]] std::vector<Suggestion> end_with(const std::string& last) const {
+    if (asks_for_help_) return commands_like(last);
     if (after_equals_) return {};
     if (waiting_ != nullptr) return values_of(*waiting_, last == "=" ? "" : last);
     if (is_option(last)) return options_like(last);
@@ -148,6 +151,7 @@ class TypedLine {
   std::size_t places_taken_ = 0;                      // by words that are no options
   bool only_positionals_ = false;
   bool after_equals_ = false;
+  bool asks_for_help_ = false;  // only the names of commands follow
 };
 
 }  // namespace

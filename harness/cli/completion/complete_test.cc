@@ -74,13 +74,15 @@ TEST_F(Complete, Commands) {
   EXPECT_THAT(words({"ma"}), ElementsAre("matrix"));
   EXPECT_THAT(words({"--json", "matrix", ""}), ElementsAre("plan", "run", "job", "merge"));
   EXPECT_EQ(complete(app_, {"doct"}).at(0).about, "Check that this machine can run chamber");
+  EXPECT_THAT(words({"help", "ma"}), ElementsAre("matrix"));
+  EXPECT_THAT(words({"help", "matrix", "r"}), ElementsAre("run"));
   EXPECT_THAT(words({}), IsEmpty());
   EXPECT_THAT(words({"no-such-command", ""}), IsEmpty());
 }
 
 TEST_F(Complete, Options) {
   EXPECT_THAT(words({"up", "--"}), IsSupersetOf({"--on", "--until", "--json", "--runs"}));
-  EXPECT_THAT(words({"up", "--on", "kind", "--o"}), ElementsAre("--out")) << "--on can be given once";
+  EXPECT_THAT(words({"up", "--on", "kind", "--o"}), ElementsAre("--operator", "--out")) << "--on can be given once";
   EXPECT_THAT(words({"run", "--set", "a=1", "--se"}), IsSupersetOf({"--set", "--server"}))
       << "these as often as one likes";
   EXPECT_THAT(words({"matrix", "run", "quick", "--ru"}), ElementsAre("--runs")) << "--runner is hidden";

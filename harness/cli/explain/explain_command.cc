@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <sstream>
 
 #include "harness/check/kinds.h"
 #include "harness/cli/commands.h"
@@ -42,7 +43,11 @@ Explanations explain_name(const std::string& word) {
 std::string explanation_text(const Explanation& one) {
   std::string text = escape_terminal(fmt::format("{} {}", one.kind, one.name)) + "\n";
   for (const std::string& line : one.lines) text += fmt::format("  {}\n", escape_terminal(line));
-  return one.example.empty() ? text : fmt::format("{}  example: {}\n", text, escape_terminal(one.example));
+  std::istringstream example(one.example);
+  std::string_view label = "example:";
+  for (std::string line; std::getline(example, line); label = "")
+    text += fmt::format("  {:8} {}\n", label, escape_terminal(line));
+  return text;
 }
 
 Result<int> print_explanations(const CommonOptions& common, const std::string& word) {
@@ -71,6 +76,7 @@ Result<Explanations> explanations_of(const std::string& word) {
   if (all.empty()) all = explain_name(spaced);
   if (const CheckName check(word); all.empty() && !check.kind->name.empty())
     all = explain_name(std::string(check.kind->name));
+  if (all.empty()) all = CHAMBER_TRY(explain_matrix_word(word));
   if (all.empty()) all = CHAMBER_TRY(explain_case_id(word));
   if (!all.empty()) return all;
   std::ranges::move(explained_words(), std::back_inserter(known));
@@ -81,7 +87,7 @@ Result<Explanations> explanations_of(const std::string& word) {
 
 std::vector<std::string> explained_words() {
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
-  std::set<std::string> words{std::string(kKnownDefectsRule)};
+  std::set<std::string> words{std::string(kKnownDefectsRule), "setup"};
   const auto add = [&words](const auto& specs) {
     for (const auto& spec : specs) {
       std::string name(spec.name);

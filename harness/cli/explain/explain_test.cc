@@ -37,9 +37,18 @@ TEST(Explain, KnowsEachKindOfWord) {
            {"list-append at serializable", "check isolation"},
            {"availability", "gate rule availability"},
            {"status 503", "error class status 503"},
+           {"bad body", "error class bad body"},
            {"4", "exit code 4"},
            {"production-current.complete.kind.complete.steady-state.2", "phase: The whole scenario"},
            {"postgres-primary-killed.local.ttl-30s", "varied value"},
+           {"postgres-primary-killed.ttl-30s.2", "varied value"},
+           {"staging.steady-state", "environment: "},
+           {"kind.complete.steady-state", "phase: "},
+           {"production", "environment: [production]"},
+           {"setup", "\n  - run: "},
+           {"run", "do: run, command: "},
+           {"command", "{command: psql"},
+           {"steps succeeded", "automatic check steps succeeded"},
            {"rebuild_withn", "did you mean \"rebuild_within\"?"},
            {"..", "there is no word"}}) {
     EXPECT_THAT(explained(word), testing::HasSubstr(text)) << word;

@@ -15,6 +15,7 @@
 #include "reports/gate/gate_rules.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/explain.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/words/automatic_checks.h"
 #include "scenarios/words/words.h"
 
@@ -32,6 +33,8 @@ bool has_whole_words(const std::string& line, const std::string& text) {
 }
 
 std::string check_example(const language::CheckSpec& check, const language::Vocabulary& vocabulary) {
+  // Its subject is the command itself.
+  if (check.name == language::kCommandCheck) return "{command: psql -Atc 'select 1', prints: '1', when: end}";
   if (std::string line = built_in_example("scenarios", "{" + check.name + ":"); !line.empty()) return line;
   for (const language::WorkloadSpec& workload : vocabulary.workloads) {
     if (std::ranges::count(workload.models, check.name) > 0)
@@ -73,13 +76,23 @@ std::string built_in_example(const std::string& directory, const std::string& te
   }
   std::string shortest;
   for (const std::filesystem::path& file : files) {
-    std::ifstream lines(file);
-    for (std::string line; std::getline(lines, line) && !line.starts_with("fails_when:");) {
+    std::ifstream stream(file);
+    std::vector<std::string> lines;
+    for (std::string line; std::getline(stream, line) && !line.starts_with("fails_when:");) {
       line.erase(std::min(line.size(), line.find(" #")));
-      line.erase(0, line.find_first_not_of(" -"));
-      if (line.starts_with('#') || line.starts_with("about:") || !has_whole_words(line, text)) continue;
-      line = fmt::format("{}  # from {}", line.substr(0, line.find_last_not_of(' ') + 1), file.stem().string());
-      if (shortest.empty() || line.size() < shortest.size()) shortest = line;
+      line.erase(line.find_last_not_of(' ') + 1);
+      if (!line.empty() && !line.starts_with('#')) lines.push_back(line);
+    }
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      const std::size_t indent = std::min(lines[i].size(), lines[i].find_first_not_of(" -"));
+      const std::string line = lines[i].substr(indent);
+      if (line.starts_with("about:") || !has_whole_words(line, text)) continue;
+      // One line of an entry that has several would not show how to write it.
+      if (line.starts_with("do:")) continue;
+      std::string example = fmt::format("{}  # from {}", line, file.stem().string());
+      for (std::size_t next = i + 1; next < lines.size() && lines[next].find_first_not_of(' ') > indent; ++next)
+        example += "\n" + lines[next].substr(indent);
+      if (shortest.empty() || example.size() < shortest.size()) shortest = example;
     }
   }
   return shortest;

@@ -24,13 +24,17 @@ using Explanations = std::vector<Explanation>;
 [[nodiscard]] Explanations explain_error_class(const std::string& word);
 [[nodiscard]] Explanations explain_gate_rule(const std::string& word);
 [[nodiscard]] Explanations explain_exit_code(const std::string& word);
+// Environments and configurations.
+[[nodiscard]] Result<Explanations> explain_matrix_word(const std::string& word);
+// Also a scenario, and the short name that reports give a case.
 [[nodiscard]] Result<Explanations> explain_case_id(const std::string& word);
 
 // Keys of the files that users write, by the end of their path: "ttl", "postgres.ttl". `all_keys` gets the
 // name of every key, for suggestions.
 [[nodiscard]] Result<Explanations> explain_keys(const std::string& word, std::vector<std::string>& all_keys);
 
-// The first line in the built-in YAML files of this directory that has `text` as whole words, with its file's name.
+// The shortest line in the built-in YAML files of this directory that has `text` as whole words, with the lines that
+// continue it and its file's name.
 [[nodiscard]] std::string built_in_example(const std::string& directory, const std::string& text);
 
 }  // namespace chamber
