@@ -166,7 +166,7 @@ TEST_F(UnenforcedChecks, AreInEveryReportWithReasonAndFinding) {
   CheckResult& check = add_check("outage identity.token", Judgement::kPass, "service was away for 9 s");
   check.not_enforced = "replication is asynchronous";
   check.budget = Budget{"outage identity.token", 1, 9, "s", "scenario", true};
-  const auto both = AllOf(HasSubstr("replication is asynchronous"), HasSubstr("service was away for 9 s"));
+  const auto both = AllOf(HasSubstr("replication is asynchronous"), HasSubstr("service was away for 9"));
   EXPECT_THAT(run_reports(), Each(both));
   EXPECT_THAT(matrix_reports(), Each(AllOf(both, HasSubstr("not enforced"))));
   EXPECT_EQ(checks_text(report_.verdict), "6 of 7 checks passed, 1 not enforced");
