@@ -77,9 +77,13 @@ bool Fields::read(void* object, const Node& node, Mistakes& mistakes) const {
       for (const Field& field : fields_) add_places_of_key(field.schema, entry.key, field.key, levels, places);
     }
     const bool is_misplaced = !places.empty() && places.size() <= 3 && closest(entry.key, known).empty();
+    // A key of a list's entries is the less likely one.
+    std::vector<std::string> ordered(places.begin(), places.end());
+    std::ranges::stable_partition(ordered,
+                                  [](const std::string& place) { return place.find("[]") == std::string::npos; });
     mistakes.add(entry.key_source,
                  fmt::format("unknown key {} in {}{}", quote(entry.key), what_,
-                             is_misplaced ? fmt::format("; it belongs at {}", fmt::join(places, " or "))
+                             is_misplaced ? fmt::format("; it belongs at {}", fmt::join(ordered, " or "))
                                           : did_you_mean(entry.key, known)));
     all_known = false;
   }
