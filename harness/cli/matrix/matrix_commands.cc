@@ -343,11 +343,16 @@ Result<int> run_as_job(const MatrixOptions& options) {
   return result.exit_code();
 }
 
-// A directory in which cases ran also has their plan, or their journal if the runner was killed.
+// A directory in which cases ran also has their plan, or their journal if the runner was killed. In a copy of its
+// reports, the runs are still said to be in that directory.
 bool holds_merged_result(const fs::path& folder) {
   std::error_code problem;
-  return !fs::exists(folder / kPlanFile, problem) && !matrix::holds_journal(folder) &&
-         read_matrix_result(folder / kMatrixResultFile).ok();
+  if (fs::exists(folder / kPlanFile, problem) || matrix::holds_journal(folder)) return false;
+  const auto result = read_matrix_result(folder / kMatrixResultFile);
+  const auto ran_here = [](const matrix::CaseResult& one) {
+    return !one.attempts.empty() && one.attempts.front().folder.starts_with("cells/");
+  };
+  return result && fs::exists(folder / kMatrixHtmlFile, problem) && std::ranges::none_of(result->cases, ran_here);
 }
 
 Result<int> merge(const MatrixOptions& options) {
