@@ -69,7 +69,7 @@ TEST_F(OwnActionTest, AFileMayHaveOnlyActionsAndChaosDrawsOneWithoutUndo) {
   const Ended drawn = chamber({"chaos", "--like", "ours/web", "--set", "stack.web=3", "--set",
                                "stack.chores={nodes: 1, tolerates: 1}", "--for", "30m", "--seed", "1", "--plan-only"});
   ASSERT_EQ(drawn.code, 0) << drawn.out << drawn.err;
-  EXPECT_THAT(drawn.out, HasSubstr("chores.tidy chores.one\n"));
+  EXPECT_THAT(drawn.out, HasSubstr("chores.tidy chores-0\n"));
 }
 
 TEST_F(OwnActionTest, ChaosDrawsNodeFaultsAndOnlyTheOwnFaultsThatAskForIt) {
