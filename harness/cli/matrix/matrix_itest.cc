@@ -6,6 +6,7 @@
 
 #include "harness/base/random.h"
 #include "harness/cli/test_program.h"
+#include "harness/result/run_result.h"
 #include "matrix/plan/plan.h"
 
 namespace chamber::test {
@@ -21,20 +22,14 @@ class MatrixTest : public ProgramTest {
  protected:
   // A run that takes `takes` and passes.
   std::string null_runner(const std::string& takes) {
-    const json result = {{"format", "chamber-result/1"},
-                         {"judgement", "pass"},
-                         {"reasons", json::array()},
-                         {"run",
-                          {{"bring_up", {{"total_s", 0}}},
-                           {"duration_s", 0},
-                           {"seed", 1},
-                           {"started", "2026-11-21T12:00:00.000Z"},
-                           {"command", "none"},
-                           {"engines", json::array()},
-                           {"faults", json::array()}}},
-                         {"verdict", {{"results", json::array()}}},
-                         {"observed", {{"workloads", json::array()}, {"faults", json::array()}}}};
-    const fs::path file = write("null.json", result.dump());
+    CheckResult check;
+    check.check = "history complete";
+    check.judgement = Judgement::kPass;
+    RunResult result{.judgement = Judgement::kPass, .verdict = Verdict::of({check})};
+    result.run.seed = 1;
+    result.run.started = "2026-11-21T12:00:00.000Z";
+    result.run.command = "none";
+    const fs::path file = write("null.json", to_json(result).dump());
     const fs::path script = write("runner", fmt::format("#!/bin/sh\nfor out; do :; done\n{}\nmkdir -p \"$out\"\n"
                                                         "cp {} \"$out/result.json\"\n",
                                                         takes, file.string()));
