@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/process/ledger.h"
-#include "harness/process/output_directory.h"
+#include "harness/process/output/output_directory.h"
 
 namespace chamber {
 namespace {

@@ -10,7 +10,7 @@
 #include "harness/cli/results_command.h"
 #include "harness/document/scalars.h"
 #include "harness/document/yaml_name.h"
-#include "harness/process/output_directory.h"
+#include "harness/process/output/output_directory.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/change/change_plan.h"
 #include "harness/session/change/platform_change.h"

@@ -14,7 +14,7 @@
 #include "harness/base/log.h"
 #include "harness/base/secrets.h"
 #include "harness/document/json_value.h"
-#include "harness/process/output_directory.h"
+#include "harness/process/output/output_directory.h"
 #include "harness/session/cells.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
