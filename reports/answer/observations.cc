@@ -30,9 +30,8 @@ std::string spoken_list(std::vector<std::string> items) {
 std::string fault_clause(const FaultSpan& fault, const Timeline& timeline) {
   const ActionDefinition* const known = find_fault(fault.kind);
   const std::string verb = known == nullptr ? "" : known->spec.verb;
-  const std::string quoted = fault.kind == kStepKind
-                                 ? fmt::format("the step \"{}\"", fault.name.substr(fault.name.find(' ') + 1))
-                                 : fmt::format("\"{}\"", fault.name);
+  const std::string quoted = fault.kind == kStepKind ? fmt::format("the step \"{}\"", fault.rest_of_name().erase(0, 1))
+                                                     : fmt::format("\"{}\"", fault.name);
   std::string text = verb.empty() ? "ran " + quoted : verb + fault.rest_of_name();
   if (!fault.proved.value_or(false)) return fmt::format("tried {} at {:.1f} s", quoted, fault.start_s);
   for (const RoleSpan& role : timeline.roles) {
