@@ -58,6 +58,7 @@ class CrashCauses {
   [[nodiscard]] const Window* of(const ServerCrash& crash, Instant seen) const {
     const auto covers = [&](const Window& period) { return period.overlaps(seen - crash.uncertainty, seen); };
     for (const FaultRecord& fault : of_panics_) {
+      if (fault.kind == kStepKind && !crash.is_exit) continue;  // a step may stop its target, but that is no panic
       if (covers(fault) && std::ranges::count(fault.nodes, crash.node) > 0) return &fault;
     }
     const auto period = std::ranges::find_if(of_exits_, covers);

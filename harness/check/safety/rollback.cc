@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <span>
+#include <tuple>
 #include <vector>
 
 #include "harness/check/steps/step_notes.h"
@@ -45,6 +47,27 @@ History part_between(History history, std::span<const Window> undone, const Wind
   return history;
 }
 
+// A write of unknown outcome may take effect at any later time, but one that a restore may have taken back cannot
+// return after it. So if its value was read, it took effect by the end of that restore.
+History with_surviving_writes(History part, std::span<const Window> undone) {
+  std::set<std::tuple<std::uint16_t, std::uint64_t, std::int64_t>> read;
+  for (const Operation& operation : part.operations) {
+    if (operation.function == Function::kRead && operation.outcome == Outcome::kOk && operation.value)
+      read.emplace(operation.workload, operation.key, *operation.value);
+  }
+  for (Operation& write : part.operations) {
+    const bool was_acknowledged = write.outcome == Outcome::kUnknown && write.error == 0 && write.end != kNever;
+    if (write.function != Function::kWrite || !was_acknowledged || !write.value || !is_in_any(undone, write)) continue;
+    if (!read.contains({write.workload, write.key, *write.value})) continue;
+    const Operation recorded = write;
+    for (const Window& window : undone) {
+      if (window.overlaps(recorded.start, recorded.end)) write.end = std::max(write.end, window.to);
+    }
+    write.outcome = Outcome::kOk;
+  }
+  return part;
+}
+
 // `undone` has an element for each period.
 CheckResult check_parts(const History& history, const std::vector<Window>& periods, std::span<const Window> undone,
                         const std::function<CheckResult(const History&)>& check) {
@@ -57,11 +80,13 @@ CheckResult check_parts(const History& history, const std::vector<Window>& perio
     part.summary = fmt::format("{}: {}", later != nullptr ? "before " + later->what : "after " + periods.back().what,
                                part.summary);
     if (part.judgement != Judgement::kFail) continue;
-    if (failed) {
-      merge_violations(*failed, part.violations);
-    } else {
+    if (!failed) {
       failed = part;
+      continue;
     }
+    // A failure that the stack allows must not hide one that it does not.
+    if (!failed->not_enforced.empty() && part.not_enforced.empty()) std::swap(*failed, part);
+    merge_violations(*failed, part.violations);
   }
   return failed.value_or(part);
 }
@@ -90,14 +115,15 @@ CheckResult check_around_steps(const History& history, const std::vector<StepRol
     periods.push_back(fault);
     undone.push_back({std::min(earlier->from, fault.from), fault.to, earlier->what});
   }
-  CheckResult result = check_parts(history, periods, undone, check);
-  if (periods.empty()) return result;
+  if (periods.empty()) return check(history);
+  CheckResult result = check_parts(history, periods, undone,
+                                   [&](const History& part) { return check(with_surviving_writes(part, undone)); });
   result.rolled_back_by = periods.front().what;
   const auto excused = std::ranges::count_if(operations_of(history, workload), [&](const Operation* operation) {
     return operation->outcome == Outcome::kOk && is(*operation, Which::kWrites) && is_in_any(undone, *operation);
   });
-  result.summary +=
-      fmt::format("; {} acknowledged writes since {} were rolled back on purpose", excused, undone.front().what);
+  result.summary += fmt::format("; {} acknowledged writes since {} may have been rolled back on purpose", excused,
+                                undone.front().what);
   return result;
 }
 

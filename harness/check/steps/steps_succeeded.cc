@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <regex>
 #include <set>
 #include <sstream>
 
@@ -12,6 +13,23 @@
 
 namespace chamber {
 namespace {
+
+// Empty if clients were sending requests for as long as each step ran. An undo may start after the load.
+std::string step_beyond_load(const History& history) {
+  constexpr Duration kBetweenRequests = std::chrono::seconds(1);
+  std::optional<Instant> last_request;
+  for (const Operation& operation : history.operations) {
+    if (!operation.final) last_request = std::max(last_request.value_or(operation.intended), operation.intended);
+  }
+  for (const StepNote& note : step_notes(history)) {
+    if (!last_request || !note.fault || (note.is_undo && note.start > *last_request)) continue;
+    if (const Duration beyond = note.start + note.took - *last_request; beyond > kBetweenRequests) {
+      return fmt::format("{} ended {} after the last request, so no client saw what it did; raise `duration`",
+                         note.title(), human(beyond));
+    }
+  }
+  return "";
+}
 
 CheckResult check_steps(const History& history, std::size_t planned) {
   CheckResult result;
@@ -35,11 +53,22 @@ CheckResult check_steps(const History& history, std::size_t planned) {
   } else if (ran.size() < planned) {
     result.summary = fmt::format("only {} of {} steps ran", ran.size(), planned);
     result.undecided = Undecided::kFaultNotProven;
+  } else if (std::string late = step_beyond_load(history); !late.empty()) {
+    result.summary = std::move(late);
+    result.undecided = Undecided::kTooShort;
   } else {
     result.judgement = Judgement::kPass;
     result.summary = planned == 1 ? "the step exited with 0" : fmt::format("all {} steps exited with 0", planned);
   }
   return result;
+}
+
+// chamber cannot know which logins a team's command uses. These are the words of its servers' refusals.
+bool quotes_a_refusal(const CheckResult& result) {
+  const std::regex refusal(R"(denied|invalid token|unauthori[sz]ed|forbidden|authenticat|to log in|\b40[13]\b)",
+                           std::regex::icase);
+  const auto has_it = [&](const std::string& line) { return std::regex_search(line, refusal); };
+  return has_it(result.summary) || std::ranges::any_of(result.evidence, has_it);
 }
 
 // Whether the lost login can be the cause of everything that the check found.
@@ -48,8 +77,10 @@ bool is_explained_by(const LostLoginNote& lost, const CheckResult& result, const
   const auto is_of_component = [&](const std::string& word) {
     return word == lost.component || word.starts_with(lost.component + ".") || word.starts_with(lost.component + "-");
   };
-  if (!name.kind->has(CheckKind::kRunsCommands) && !name.subject.empty() && !is_of_component(name.subject))
-    return false;
+  const bool needed_it = name.kind->has(CheckKind::kRunsCommands)
+                             ? quotes_a_refusal(result)
+                             : name.subject.empty() || is_of_component(name.subject);
+  if (!needed_it) return false;
   return std::ranges::all_of(result.violations, [&](const Violation& found) {
     // The step that took it away has the same start, and still had the login.
     const bool is_later = !found.from || history.origin + *found.from > lost.since;

@@ -89,6 +89,10 @@ TEST(OwnCommands, AMistakeHasItsPlaceAndWhatToWrite) {
       {"", "{at: 1s, do: run, command: a, target: postgres.all, rolls_back_to: b}", "", "no step is named \"b\""},
       {"", "{at: 1s, do: run, command: a, as: b}, {at: 2s, do: run, command: a, rolls_back_to: b}", "",
        "needs the component"},
+      {"",
+       "{at: 1s, do: run, command: a, as: b}, {at: 2s, do: run, command: a, undo: c, for: 1s, target: postgres.all, "
+       "rolls_back_to: b}",
+       "", "a restore does not last"},
       {"", "{at: 1s, do: run, command: a, as: b, target: postgres.all, rolls_back_to: b}", "", "not an earlier step"},
       {"", "{at: 1s, do: partition, target: postgres-0, to: operator, for: 1s}", "", "only a scenario with commands"},
       {"", "", "{command: a, within: 1s}", "`within` belongs to `when: end`"},

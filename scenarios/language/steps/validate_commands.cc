@@ -86,7 +86,8 @@ class CommandValidation {
     if (!fault.target)
       mistakes_.add(where, "`rolls_back_to` needs the component that goes back; add one, such as `target: vault.all`");
     const FaultEntry* const earlier = fault_named(scenario_.faults, name);
-    if (earlier == nullptr) {
+    if (fault.length) mistakes_.add(where, "a restore does not last; remove `undo` and `for`, or `rolls_back_to`");
+    if (earlier == nullptr || !is_step(*earlier)) {
       mistakes_.add(where, fmt::format("no step is named {}; add `as` with that name to the one that you mean",
                                        document::quote(name)));
     } else if (earlier >= &fault || *earlier->at > fault.latest_start()) {

@@ -35,7 +35,14 @@ Result<TestRound> run_on_each(Steps& steps, const PlannedCommand& command, const
                               const document::Parameters& keys, const std::stop_token& stop) {
   std::optional<TestRound> first;
   for (const std::string& node : nodes) {
+    const Instant begin = now();
     TestRound round = judge_command(CHAMBER_TRY(steps.run(command, node, stop)), keys);
+    const Duration took = now() - begin;
+    if (const auto within = keys.get<Duration>("within");
+        within && took > *within && round.judgement == Judgement::kPass) {
+      round.judgement = Judgement::kFail;
+      round.summary += fmt::format(", but after {} and not within {}", human(took), human(*within));
+    }
     if (node != kOperatorNode) round.summary = fmt::format("on {}: {}", node, round.summary);
     if (round.judgement != Judgement::kPass) return round;
     if (!first) first = round;

@@ -5,6 +5,7 @@
 
 #include "harness/check/recovery/no_crash.h"
 #include "harness/check/recovery/nodes_recovered.h"
+#include "harness/check/safety/rollback.h"
 #include "harness/check/testing/test_histories.h"
 #include "harness/history/probe_reads.h"
 #include "scenarios/runner/checks_of.h"
@@ -101,6 +102,10 @@ TEST_F(StepVerdicts, AStepExplainsOnlyTheExitOfItsTarget) {
   step(0, 5, {.exit_code = 0}, {"vault-0"});
   run_.event(5500, EventKind::kNote, std::string(kCrashNote), crash_note({"vault-0", "it ended", true}));
   EXPECT_EQ(judged("no server crashed").judgement, Judgement::kPass);
+  const HistoryBuilder stopped = run_;
+  run_.event(5500, EventKind::kNote, std::string(kCrashNote), crash_note({"vault-0", "it panicked", false}));
+  EXPECT_EQ(judged("no server crashed").judgement, Judgement::kFail);
+  run_ = stopped;
   run_.event(5500, EventKind::kNote, std::string(kCrashNote), crash_note({"vault-1", "it ended", true}));
   EXPECT_THAT(judged("no server crashed").violations.at(0).nodes, testing::ElementsAre("vault-1"));
 }
@@ -121,7 +126,7 @@ TEST_F(StepVerdicts, AStepIsAFaultForChecksAndExcusesNothingInTheGateWithoutAPro
 TEST_F(StepVerdicts, ARollbackExcusesOnlyWritesToItsTargetSinceTheNamedStep) {
   const CheckResult excused = read_after_restore("vault.all", 1);
   EXPECT_EQ(excused.judgement, Judgement::kPass);
-  EXPECT_THAT(excused.summary, HasSubstr("1 acknowledged writes since run s0 were rolled back"));
+  EXPECT_THAT(excused.summary, HasSubstr("1 acknowledged writes since run s0 may have been rolled back"));
   EXPECT_EQ(read_after_restore("vault.all", std::nullopt).judgement, Judgement::kFail);
   EXPECT_EQ(read_after_restore("postgres.all", 1).judgement, Judgement::kFail);
   EXPECT_EQ(read_after_restore("vault.all", 1, false).judgement, Judgement::kFail);
@@ -136,6 +141,39 @@ TEST_F(StepVerdicts, ARollbackExcusesNoLossBeforeOrAfterIt) {
   EXPECT_EQ(judged("linearizable vault.register").judgement, Judgement::kFail);
 }
 
+TEST_F(StepVerdicts, AWriteThatWasRolledBackCannotReturnLater) {
+  EXPECT_EQ(read_after_restore("vault.all", 2).judgement, Judgement::kPass);
+  run_.add("vault.register", 1, Function::kWrite, 0, 3, 25'000, 25'001);
+  EXPECT_EQ(judged("linearizable vault.register").judgement, Judgement::kFail);
+}
+
+TEST_F(StepVerdicts, AnAllowedLossBeforeARollbackHidesNoneAfterIt) {
+  read_after_restore("vault.all", 1);
+  const auto check = [](const History& part) {
+    CheckResult result;
+    result.judgement = Judgement::kFail;
+    if (!part.operations.back().final) result.not_enforced = "the stack allows it";
+    return result;
+  };
+  EXPECT_EQ(check_around_steps(run_.history(), {{.to = 0, .by = 1}}, "vault.register", check).not_enforced, "");
+}
+
+TEST_F(StepVerdicts, AStepThatOutlastsTheLoadIsInconclusive) {
+  plan("{at: 5s, do: run, command: a}");
+  run_.add("vault.register", 1, Function::kRead, 0, {}, 40'000, 40'001);
+  step(0, 5, {.exit_code = 0, .took = std::chrono::seconds(50)});
+  EXPECT_EQ(judged("steps succeeded").judgement, Judgement::kInconclusive);
+  EXPECT_THAT(judged("steps succeeded").summary, HasSubstr("raise `duration`"));
+}
+
+TEST_F(StepVerdicts, ALostLoginExcusesNoCommandThatWasNotRefused) {
+  plan("{at: 5s, do: run, command: a}, {at: 9s, do: run, command: b}");
+  step(0, 5);
+  step(1, 9, {.exit_code = 1});
+  run_.event(5000, EventKind::kNote, LostLoginNote{"vault", ""}.subject(), "s0 took it");
+  EXPECT_EQ(judged("steps succeeded").judgement, Judgement::kFail);
+}
+
 TEST_F(StepVerdicts, WhatAProbeReadIsJudgedOnItsOwnSideOfARollback) {
   for (const auto& [read, wanted] : {std::pair(1, Judgement::kPass), std::pair(7, Judgement::kFail)}) {
     read_after_restore("vault.all", 1);
@@ -148,7 +186,7 @@ TEST_F(StepVerdicts, WhatAProbeReadIsJudgedOnItsOwnSideOfARollback) {
 TEST_F(StepVerdicts, ALostLoginMakesOnlyTheChecksThatNeededItInconclusive) {
   plan("{at: 5s, do: run, command: a}, {at: 9s, do: run, command: b}");
   step(0, 5);
-  step(1, 9, {.exit_code = 2});
+  step(1, 9, {.exit_code = 2, .output = "* permission denied"});
   run_.event(40'000, EventKind::kNote, std::string(kUnhealthyNode) + "vault-0", "permission denied");
   EXPECT_EQ(judged("nodes recovered").judgement, Judgement::kFail);
   run_.event(5000, EventKind::kNote, LostLoginNote{"vault", ""}.subject(), "s0 took it");

@@ -1,8 +1,11 @@
 #include "scenarios/runner/steps/steps.h"
 
 #include <fmt/ranges.h>
+#include <poll.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <array>
 
 #include "fixtures/platform/commands/bounded_log.h"
 #include "fixtures/platform/commands/command_fault.h"
@@ -32,6 +35,16 @@ std::string last_lines_of(std::string_view output) {
     output = output.substr(0, std::max<std::size_t>(start, 1) - 1);
   }
   return fmt::format("{}{}", output.empty() ? "" : "…\n", fmt::join(lines, "\n"));
+}
+
+// A process in the background would block on a full pipe, and die of a closed one.
+void discard_output(const std::stop_token& stop, const Fd& pipe) {
+  constexpr int kLookEveryMs = 100;
+  std::array<char, 16384> buffer{};
+  while (!stop.stop_requested()) {
+    pollfd readable{pipe.get(), POLLIN, 0};
+    if (poll(&readable, 1, kLookEveryMs) > 0 && read(pipe.get(), buffer.data(), buffer.size()) == 0) return;
+  }
 }
 
 std::optional<language::Located<std::string>> command_under(const document::Parameters& keys, const char* key) {
@@ -146,7 +159,7 @@ Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::str
   if (command.may_leave_processes) {
     options.keep_open = [this](Fd pipe) {
       const std::lock_guard lock(mutex_);
-      background_pipes_.push_back(std::move(pipe));
+      background_readers_.emplace_back(discard_output, std::move(pipe));
     };
   }
   const std::string when =

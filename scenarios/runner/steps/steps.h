@@ -6,6 +6,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "fixtures/platform/commands/command_run.h"
@@ -78,7 +79,7 @@ class Steps {
   std::vector<StepNote> notes_;
   std::set<std::string> removed_;
   std::map<std::string, LostLoginNote> lost_logins_;  // by component
-  std::vector<Fd> background_pipes_;
+  std::vector<std::jthread> background_readers_;
   Result<void> programs_found_;
 };
 
