@@ -21,10 +21,11 @@ namespace chamber {
 class FakeLinks final : public Links {
  public:
   Result<LinkFaultId> apply(const std::vector<std::string>& from, const std::vector<std::string>& to,
-                            const LinkRule& fault, Duration) override {
+                            const LinkRule& fault, Duration time_to_live) override {
     if (last_ + 1 == refused) return fail(ErrorKind::kHarness, "no more rules");
     faults_[++last_] = fault;
     ends_[last_] = {from, to};
+    lives_[last_] = time_to_live;
     return last_;
   }
   Result<void> remove(LinkFaultId id) override {
@@ -58,6 +59,10 @@ class FakeLinks final : public Links {
   Result<void> stop_capture() override { return {}; }
 
   [[nodiscard]] std::size_t active() const { return faults_.size(); }
+  // Ends the rules that do not live so long.
+  void let_pass(Duration time) {
+    std::erase_if(faults_, [&](const auto& fault) { return lives_.at(fault.first) <= time; });
+  }
   using Ends = std::pair<std::vector<std::string>, std::vector<std::string>>;
   [[nodiscard]] const std::vector<std::string>& sender_of_last() const { return ends_.at(last_).first; }
   [[nodiscard]] const Ends& ends_of_last() const { return ends_.at(last_); }
@@ -71,6 +76,7 @@ class FakeLinks final : public Links {
   LinkFaultId last_ = 0;
   std::map<LinkFaultId, LinkRule> faults_;
   std::map<LinkFaultId, Ends> ends_;
+  std::map<LinkFaultId, Duration> lives_;
   mutable LinkCounters counters_;
 };
 

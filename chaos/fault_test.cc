@@ -103,6 +103,16 @@ TEST_F(FaultTest, AHostThatLosesItsPowerIsSilentAndForgetful) {
   EXPECT_EQ(fault->restarted(), std::vector<std::string>{"vault-0"});
 }
 
+TEST_F(FaultTest, AHostWithoutPowerStaysSilentWhileItsDisksAreRead) {
+  const auto fault = make("lose_power");
+  ASSERT_TRUE(fault->apply());
+  substrate_.fake_links().let_pass(kTimeToLive + std::chrono::minutes(1));
+  const auto proof = fault->prove({});
+  EXPECT_TRUE(proof) << proof.error().message();
+  ASSERT_TRUE(fault->undo());
+  EXPECT_EQ(substrate_.fake_links().active(), 0U);
+}
+
 TEST_F(FaultTest, APowerLossThatIsNoneIsNotProven) {
   substrate_.fake_links().effective = false;
   const auto refusing = make("lose_power");

@@ -314,7 +314,10 @@ class LosePower final : public EndingFault {
     std::vector<std::string> all{"harness"};
     for (const NodeSpec& spec : substrate_.nodes()) all.push_back(spec.name);
     const std::vector<std::string>& targets = request_.targets;
-    const Duration lives = request_.time_to_live;
+    // The proof follows the reading of every file, which takes longer on a busy machine and as a long run's logs grow.
+    // A cut that expired meanwhile would let the dead node refuse connections.
+    constexpr Duration kLongestDiskCheck = std::chrono::minutes(10);
+    const Duration lives = request_.time_to_live + kLongestDiskCheck;
     cuts_.push_back(CHAMBER_TRY(links->apply(all, targets, {.drop = true}, lives)));
     cuts_.push_back(CHAMBER_TRY(links->apply(targets, all, {.drop = true}, lives)));
     return {};

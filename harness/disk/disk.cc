@@ -6,9 +6,7 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fstream>
-#include <limits>
-#include <sstream>
+#include <cstring>
 
 #include "harness/base/log.h"
 #include "harness/disk/file_content.h"
@@ -150,27 +148,32 @@ class MountedDisk final : public Disk {
     return {};
   }
 
+  // A block at a time: an audit log can be as large as the free memory.
   Result<void> compare_file(InodeId inode, const fs::path& path) {
-    const std::ifstream file(path, std::ios::binary);
-    std::ostringstream through_mount;
-    through_mount << file.rdbuf();
-    const std::string seen = std::move(through_mount).str();
-    const std::lock_guard lock(shared_.mutex);
-    const auto parts = shared_.volume.read(inode, 0, std::numeric_limits<std::ptrdiff_t>::max());
-    if (!parts) return fail_errno(parts.error(), "reading {}", path.string());
-    std::size_t at = 0;
-    for (const auto& part : *parts) {
-      const auto bytes = std::as_bytes(std::span(seen));
-      if (at + part.size() > bytes.size() ||
-          !std::equal(part.begin(), part.end(), bytes.begin() + static_cast<std::ptrdiff_t>(at))) {
-        return fail(ErrorKind::kHarness, "{} has other bytes than on the disk", path.string());
+    constexpr std::size_t kBlockBytes = std::size_t{256} << 10U;
+    const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!file.valid()) return fail_errno(errno, "opening {}", path.string());
+    block_.resize(kBlockBytes);
+    for (std::uint64_t offset = 0;;) {
+      const ssize_t got = read(file.get(), block_.data(), block_.size());
+      if (got < 0 && errno == EINTR) continue;
+      if (got < 0) return fail_errno(errno, "reading {} through its mount", path.string());
+      std::span<const std::byte> seen(block_.data(), static_cast<std::size_t>(got));
+      const std::lock_guard lock(shared_.mutex);
+      const auto parts = shared_.volume.read(inode, offset, std::max<std::size_t>(seen.size(), 1));
+      if (!parts) return fail_errno(parts.error(), "reading {}", path.string());
+      offset += seen.size();
+      for (const auto& part : *parts) {
+        if (part.size() > seen.size() || std::memcmp(part.data(), seen.data(), part.size()) != 0)
+          return fail(ErrorKind::kHarness, "{} has other bytes than on the disk", path.string());
+        seen = seen.subspan(part.size());
       }
-      at += part.size();
+      if (!seen.empty()) return fail(ErrorKind::kHarness, "{} is longer than on the disk", path.string());
+      if (got == 0) return {};
     }
-    if (at == seen.size()) return {};
-    return fail(ErrorKind::kHarness, "{} is longer than on the disk", path.string());
   }
 
+  std::vector<std::byte> block_;  // of compare_file()
   fs::path place_;
   SharedVolume shared_;
   std::unique_ptr<FuseSession> session_;

@@ -226,7 +226,10 @@ std::string FaultInjection::prove_and_wait(Fault& fault, Duration round_trip) {
     const auto deadline = [this] { return latest_end() - (*entry_.until)->after.value_or(Duration::zero()); };
     listening = std::jthread([this, deadline, &end_event] { end_event = until_->wait(deadline, request_.stop); });
   }
-  const auto proof = fault.prove(request_.stop);
+  const Duration applying = now() - started_;
+  Result<std::string> proof = fault.prove(request_.stop);
+  if (!proof && entry_.length && applying > entry_.longest())
+    proof = std::move(proof).context(fmt::format("injecting it took {}, longer than its `for`", human(applying)));
   const Instant proven_at = now();
   record(proof ? EventKind::kFaultProved : EventKind::kFaultNotProved, proof ? *proof : proof.error().message());
   if (proof && stops_nodes(entry_)) {
