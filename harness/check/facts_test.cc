@@ -268,5 +268,45 @@ TEST(Upheld, FailsWhenOneFindingIsBroken) {
   EXPECT_EQ(check_upheld(builder.history(), "vault.rekey").judgement, Judgement::kFail);
 }
 
+// Kills, of which the last are not proven.
+HistoryBuilder kills_with_unproven(int all, int unproven) {
+  HistoryBuilder builder;
+  for (std::int64_t i = 0; i < all; ++i) {
+    builder.event(10 * i, EventKind::kFaultStart, "kill vault-0");
+    builder.event(10 * i + 1, i >= all - unproven ? EventKind::kFaultNotProved : EventKind::kFaultProved,
+                  "kill vault-0");
+    builder.event(10 * i + 2, EventKind::kFaultEnd, "kill vault-0");
+  }
+  return builder;
+}
+
+TEST(RandomFaultsProved, NeedsNineteenOfTwenty) {
+  const auto judged = [](int all, int unproven) {
+    return check_random_faults_proved(kills_with_unproven(all, unproven).history());
+  };
+  EXPECT_EQ(judged(3, 0).judgement, Judgement::kPass);
+  EXPECT_EQ(judged(20, 1).judgement, Judgement::kPass);
+  EXPECT_EQ(judged(100, 5).judgement, Judgement::kPass);
+  EXPECT_EQ(judged(19, 1).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(judged(100, 6).undecided, Undecided::kFaultNotProven);
+  EXPECT_EQ(judged(0, 0).judgement, Judgement::kInconclusive);
+  EXPECT_THAT(judged(20, 1).evidence.front(), testing::HasSubstr("not proven"));
+  EXPECT_EQ(check_faults_proved(kills_with_unproven(100, 1).history()).judgement, Judgement::kInconclusive);
+}
+
+TEST(RandomFaultsProved, NeedsOneOfEachKindThatWasNotWithdrawn) {
+  HistoryBuilder builder = kills_with_unproven(60, 0);
+  builder.event(1000, EventKind::kFaultStart, "pause vault-1");
+  builder.event(1001, EventKind::kFaultProved, "pause vault-1");
+  builder.event(1002, EventKind::kFaultNotProved, "pause vault-1", "it ended early");
+  builder.event(1003, EventKind::kFaultEnd, "pause vault-1");
+  const CheckResult without = check_random_faults_proved(builder.history());
+  EXPECT_EQ(without.judgement, Judgement::kInconclusive);
+  EXPECT_THAT(without.summary, testing::HasSubstr("no pause is proven"));
+  builder.event(2000, EventKind::kFaultStart, "pause vault-2");
+  builder.event(2001, EventKind::kFaultProved, "pause vault-2");
+  EXPECT_EQ(check_random_faults_proved(builder.history()).judgement, Judgement::kPass);
+}
+
 }  // namespace
 }  // namespace chamber

@@ -1,8 +1,9 @@
 #include "harness/check/run_facts.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <sstream>
 #include <string_view>
 
@@ -10,6 +11,11 @@
 #include "harness/check/windows.h"
 
 namespace chamber {
+namespace {
+
+constexpr std::uint64_t kLeastProvenPercent = 95;
+
+}  // namespace
 
 CheckResult check_faults_proved(const History& history) {
   CheckResult result;
@@ -36,6 +42,36 @@ CheckResult check_faults_proved(const History& history) {
     result.summary = fmt::format("{} of {} faults are proven", proved, faults.size());
     if (proved < faults.size()) result.undecided = Undecided::kFaultNotProven;
     if (proved == faults.size()) result.judgement = Judgement::kPass;
+  }
+  return result;
+}
+
+bool has_enough_proofs(std::uint64_t proven, std::uint64_t faults) {
+  return 100 * proven >= kLeastProvenPercent * faults;
+}
+
+CheckResult check_random_faults_proved(const History& history) {
+  CheckResult result = check_faults_proved(history);
+  if (result.undecided != Undecided::kFaultNotProven) return result;
+  const std::vector<FaultRecord> faults = fault_records(history);
+  std::set<std::string> never_proven;
+  for (const FaultRecord& fault : faults) never_proven.insert(fault.kind);
+  // The evidence has a line for each fault. Among hundreds, the few without a proof come first.
+  std::vector<std::string> of_proven;
+  std::vector<std::string> of_others;
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    const bool is_proven = faults[i].proof != nullptr && faults[i].disproof == nullptr;
+    if (is_proven) never_proven.erase(faults[i].kind);
+    (is_proven ? of_proven : of_others).push_back(std::move(result.evidence[i]));
+  }
+  result.evidence = std::move(of_others);
+  result.evidence.insert(result.evidence.end(), of_proven.begin(), of_proven.end());
+  result.summary += fmt::format("; a random schedule needs {} % and one of each kind", kLeastProvenPercent);
+  if (!never_proven.empty()) {
+    result.summary += fmt::format(", but no {} is proven", fmt::join(never_proven, " or "));
+  } else if (has_enough_proofs(of_proven.size(), faults.size())) {
+    result.judgement = Judgement::kPass;
+    result.undecided = Undecided::kOther;
   }
   return result;
 }

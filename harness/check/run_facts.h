@@ -16,6 +16,11 @@ namespace chamber {
 // Every fault that started was proven by measurement. No fault at all: inconclusive.
 [[nodiscard]] CheckResult check_faults_proved(const History& history);
 
+// Whether so many proven faults are enough for a schedule that was chosen at random.
+[[nodiscard]] bool has_enough_proofs(std::uint64_t proven, std::uint64_t faults);
+// The same check for such a schedule: it needs enough proofs, and one of each kind of fault.
+[[nodiscard]] CheckResult check_random_faults_proved(const History& history);
+
 // The detail of a fault's end when the nodes that it stopped do their work again. Otherwise see NotRecoveredNote.
 inline constexpr std::string_view kUndone = "undone";
 

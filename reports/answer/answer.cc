@@ -1,5 +1,7 @@
 #include "reports/answer/answer.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "reports/answer/data_loss.h"
@@ -80,6 +82,23 @@ std::string undecided_sentences(const Verdict& verdict, const std::string& headl
   return first_sentences(undecided);
 }
 
+// Of a random schedule, which may have a few.
+std::string unproven_sentences(const Report& report) {
+  constexpr std::size_t kMostListed = 5;
+  const auto check = std::ranges::find(report.verdict.results, "faults proved", &CheckResult::check);
+  if (check == report.verdict.results.end() || check->own_judgement() != Judgement::kPass) return "";
+  std::vector<std::string> unproven;
+  for (const FaultSpan& fault : report.timeline.faults) {
+    if (!fault.proved.value_or(false)) unproven.push_back(fmt::format("\"{}\" at {:.1f} s", fault.name, fault.start_s));
+  }
+  if (unproven.empty()) return "";
+  const std::size_t count = unproven.size();
+  unproven.resize(std::min(count, kMostListed));
+  if (count > kMostListed) unproven.push_back(fmt::format("and {} more", count - kMostListed));
+  return fmt::format("{} of {} had no proof of an effect: {}.", count, plural(report.timeline.faults.size(), "fault"),
+                     fmt::join(unproven, ", "));
+}
+
 // The hooks and Jobs that did not succeed. The verdict is about a platform without their work.
 std::string installation_sentences(const RunRecord& record) {
   std::string text;
@@ -118,6 +137,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Overload", report.overload);
   add("Installation", installation_sentences(report.record));
   add("Test", test);
+  add("Not proven", unproven_sentences(report));
   add("Zones", zone_sentences(report.record));
   add("Coverage", report.risks);
   add("Downtime", downtime_sentences(report));

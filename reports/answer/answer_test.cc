@@ -235,6 +235,20 @@ TEST(Answer, OtherInconclusiveRunsSayWhyAndWhatToTry) {
   EXPECT_THAT(answer_line(report, "Test"), Not(HasSubstr("killed")));
 }
 
+TEST(Answer, ARandomScheduleThatPassesListsItsUnprovenFaults) {
+  History history = appends_with(0, 0);
+  history.events.clear();
+  for (int i = 0; i < 20; ++i) {
+    const Instant at = test_instant(std::chrono::seconds(i));
+    for (const EventKind kind :
+         {EventKind::kFaultStart, i == 7 ? EventKind::kFaultNotProved : EventKind::kFaultProved, EventKind::kFaultEnd})
+      history.events.push_back({at, kind, "kill shop-0", ""});
+  }
+  EXPECT_EQ(answer_line(judged_report(history, {check_random_faults_proved(history)}), "Not proven"),
+            "1 of 20 faults had no proof of an effect: \"kill shop-0\" at 7.0 s.");
+  EXPECT_THAT(answer_of(judged_report(history, {check_faults_proved(history)})).headline, HasSubstr("was not seen"));
+}
+
 TEST(Answer, AFailedCleanUpIsTheReasonWhenNoCheckFailed) {
   Report report = test_report();
   report.record.cleanup = RunRecord::Cleanup{.ok = false, .left = {"a mount"}};

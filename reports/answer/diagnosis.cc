@@ -166,6 +166,9 @@ RunDiagnosis diagnose_overload(const Report& report, const std::string& problem,
 RunDiagnosis diagnose_unproven_fault(const Report& report) {
   RunDiagnosis diagnosis{"A fault did not take effect, so the run did not test it.", "",
                          "Check the fault's target and time, and run again.", report.record.command};
+  if (const CheckResult* const check = undecided_check(report.verdict, Undecided::kFaultNotProven);
+      check->is("faults proved") && report.timeline.faults.size() > 1)
+    diagnosis.cause = as_sentence(check->summary);
   for (const FaultSpan& fault : report.timeline.faults) {
     if (fault.proved.value_or(false)) continue;
     diagnosis.headline = as_sentence(fmt::format("The fault \"{}\" was not seen to take effect: {}", fault.name,

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/run_facts.h"
 #include "reports/format/figures.h"
 
 namespace chamber::gate {
@@ -293,12 +294,13 @@ RuleFinding chaos(const GateRule& rule, const Cases& cases, const Surroundings&)
     const Attempt* const attempt = judged(*test);
     if (attempt == nullptr || (attempt->facts.faults == 0 && attempt->facts.violations.empty())) continue;
     if (test->status == Status::kFailed) finding.offenders.push_back(offender(*test));
-    // A fault that is not proven hurt nobody, as far as is known.
-    if (test->status != Status::kPassed || attempt->facts.faults_proved < attempt->facts.faults) continue;
+    // Only a random schedule passes with an unproven fault.
+    if (test->status != Status::kPassed || !has_enough_proofs(attempt->facts.faults_proved, attempt->facts.faults))
+      continue;
     // A step without a proof may have done nothing.
-    if (attempt->facts.steps_without_proof >= attempt->facts.faults) continue;
+    if (attempt->facts.steps_without_proof >= attempt->facts.faults_proved) continue;
     survived_s += attempt->facts.load_s;
-    faults += attempt->facts.faults - attempt->facts.steps_without_proof;
+    faults += attempt->facts.faults_proved - attempt->facts.steps_without_proof;
   }
   const double least = seconds(**rule.limit);
   if (survived_s < least) {

@@ -117,7 +117,9 @@ Kinds make_kinds() {
         return fmt::format("At most {} % of the cases are flakes", (**rule.at_most).percent);
       },
       flakes);
-  doc = "Time under load in passed cases whose faults were all proven; a violation in one of them fails the rule.";
+  doc =
+      "Time under load in passed cases with at least 95 % of their faults proven; a violation in one of them fails the "
+      "rule.";
   add(
       kinds, "chaos", doc, with_time(rule_object("chaos", doc), "at_least", "Such as 8h."),
       [](const GateRule& rule) {

@@ -207,6 +207,19 @@ TEST(ReleaseGate, TellsWhatItJudgedAndFromWhen) {
   EXPECT_THAT(render_gate_markdown(verdict), HasSubstr("run on 2026-11-21"));
 }
 
+TEST(ReleaseGate, ChaosCountsAPassedCaseWithAFewUnprovenFaults) {
+  const auto failed_with = [](std::uint64_t proven) {
+    MatrixResult result = test_matrix();
+    for (CaseResult& test : result.cases) {
+      test.attempts[0].facts.faults = 40;
+      test.attempts[0].facts.faults_proved = proven;
+    }
+    return failed(judged(committed(), {result}));
+  };
+  EXPECT_THAT(failed_with(38), testing::IsEmpty());
+  EXPECT_THAT(failed_with(37), ElementsAre("chaos"));
+}
+
 TEST(ReleaseGate, SeveralResultsCountTogether) {
   MatrixResult release = test_matrix();
   for (CaseResult& test : release.cases) test.attempts[0].facts.load_s = 60;

@@ -180,7 +180,7 @@ struct Truth {
     each_verdict([&](const CaseResult& test, const Attempt& attempt) {
       const bool hurt = attempt.facts.faults > 0;
       broken = broken || !attempt.facts.violations.empty() || (hurt && test.status == Status::kFailed);
-      const bool proved = attempt.facts.faults_proved == attempt.facts.faults;
+      const bool proved = 20 * attempt.facts.faults_proved >= 19 * attempt.facts.faults;
       if (hurt && proved && test.status == Status::kPassed) survived_s += attempt.facts.load_s;
     });
     return !broken && survived_s >= 100;

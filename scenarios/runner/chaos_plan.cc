@@ -14,6 +14,8 @@ namespace {
 // Around the faults of a schedule that was made smaller.
 constexpr Duration kGap = std::chrono::seconds(4);
 constexpr Duration kFinalHeal = std::chrono::seconds(30);
+// Saved plans have this text, and their verdict depends on it.
+constexpr std::string_view kDrawnFromSeed = "drawn from seed ";
 
 Duration stretched_as(const language::Plan& plan, Duration written) {
   return std::chrono::round<std::chrono::milliseconds>(written * (plan.stretch ? plan.stretch->factor : 1));
@@ -115,7 +117,7 @@ std::string to_yaml(const std::vector<DrawnFault>& faults) {
 }
 
 void say_where_from(std::vector<language::FaultEntry>& faults, std::uint64_t seed) {
-  const auto source = document::Source::said(fmt::format("drawn from seed {}", seed));
+  const auto source = document::Source::said(fmt::format("{}{}", kDrawnFromSeed, seed));
   for (language::FaultEntry& fault : faults) {
     fault.at.source = fault.kind.source = source;
     if (fault.target) fault.target->source = source;
@@ -165,6 +167,12 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   if (language::has_slower_stack(plan, vocabulary))
     plan = CHAMBER_TRY(cut_to(language::fitted_to_stack(plan, written ? *written : stack, vocabulary), request.length));
   return ChaosPlan{plan, with_times_of(plan, schedule)};
+}
+
+bool has_random_faults(const language::Plan& plan) {
+  return !plan.faults.empty() && std::ranges::all_of(plan.faults, [](const language::FaultEntry& fault) {
+    return fault.kind.source.text().starts_with(kDrawnFromSeed);
+  });
 }
 
 Result<language::Plan> cut_to(language::Plan plan, Duration length) {

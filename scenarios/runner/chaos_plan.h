@@ -38,6 +38,9 @@ struct ChaosPlan {
 [[nodiscard]] Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request,
                                                 const language::Vocabulary& vocabulary);
 
+// Whether a seed chose all of its faults. A saved plan keeps that as the source of each.
+[[nodiscard]] bool has_random_faults(const language::Plan& plan);
+
 // Ends a stretched plan after `length`, without the faults that leave no final quiet period. The others keep their
 // times, so a seed has the same faults however long it runs. kInput when no fault fits.
 [[nodiscard]] Result<language::Plan> cut_to(language::Plan plan, Duration length);

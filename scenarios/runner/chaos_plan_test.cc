@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "scenarios/language/times/stretch.h"
@@ -189,6 +190,17 @@ TEST(ChaosPlan, HasFaultsOfTheApiOnlyOnRequest) {
   }
   asked.on = kLocal;
   EXPECT_THAT(make(asked).error().message(), HasSubstr("use --on kind"));
+}
+
+TEST(ChaosPlan, ASavedPlanStillSaysThatItIsRandom) {
+  const auto made = make(request());
+  ASSERT_TRUE(made) << made.error().message();
+  EXPECT_TRUE(has_random_faults(made->plan));
+  auto saved = language::plan_from_json(language::to_json(made->plan).dump(1), "plan.json");
+  ASSERT_TRUE(saved) << saved.error().message();
+  EXPECT_TRUE(has_random_faults(*saved));
+  saved->faults.back().kind.source = document::Source::setting("faults");
+  EXPECT_FALSE(has_random_faults(*saved));
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "harness/history/probe_reads.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/runner/broken_parts.h"
+#include "scenarios/runner/chaos_plan.h"
 #include "scenarios/runner/nodes/crash_watch.h"
 #include "scenarios/runner/steps/step_checks.h"
 #include "scenarios/words/invariants.h"
@@ -210,7 +211,7 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
   if (!plan.faults.empty()) {
     if (std::ranges::any_of(plan.faults, language::has_trigger))
       checks.push_back({kEventsSeenCheck, check_events_seen});
-    checks.push_back({"faults proved", check_faults_proved});
+    checks.push_back({"faults proved", has_random_faults(plan) ? check_random_faults_proved : check_faults_proved});
     checks.push_back({"nodes recovered", check_nodes_recovered});
   } else {
     checks.push_back({.name = "nodes recovered", .run = check_nodes_recovered, .applies = has_node_examination});

@@ -17,7 +17,9 @@ std::span<const AutomaticCheck> automatic_checks() {
        "Every event that a fault waited for came in time, and the fault had its target within a second of that event "
        "and its `after`.",
        "inconclusive; raise `within` or `for`, or wait for another event"},
-      {"faults proved", "Every fault was seen to take effect, for example that the killed process is gone.",
+      {"faults proved",
+       "Every fault was seen to take effect, for example that the killed process is gone. A random schedule needs 95 % "
+       "of them, and one of each kind.",
        "inconclusive, because the run may have tested nothing"},
       {"nodes recovered", "Every stopped node works again after it is started, and every node is healthy at the end.",
        "fail; inconclusive if a node could not be examined"},
