@@ -96,6 +96,8 @@ constexpr auto kCheckKinds = [] {
        "The replica received or applied the log more slowly than the leader wrote it.",
        "Compare the report's lag chart with the faults, and read that replica's log."},
       {"disk_use", 0, kOther, "{0} used too much disk space: {1}"},
+      {"resource_use", 0, kOther, "{0} used too much: {1}", "",
+       "Compare the report's resource charts with the faults, and read that node's log."},
 
       // The run itself
       {"history complete", kRetryable | kAutomatic},

@@ -99,6 +99,15 @@ std::string unproven_sentences(const Report& report) {
                      fmt::join(unproven, ", "));
 }
 
+std::string resource_sentences(const ResourceReport& resources) {
+  constexpr std::size_t kMostFindings = 2;
+  const std::vector<std::string>& findings = resources.findings;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(findings.size(), kMostFindings); ++i) add_sentence(text, findings[i]);
+  if (findings.size() > kMostFindings) text += fmt::format(" The report has {} more.", findings.size() - kMostFindings);
+  return text;
+}
+
 // The hooks and Jobs that did not succeed. The verdict is about a platform without their work.
 std::string installation_sentences(const RunRecord& record) {
   std::string text;
@@ -146,6 +155,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Errors", error_sentences(report));
   add("Also failed", further_failures(report.verdict));
   for (const Symptom& symptom : degradations_of(report.verdict)) add("Degraded", symptom.text);
+  add("Resources", resource_sentences(report.resources));
   add("Not enforced", tolerated_sentences(report.verdict));
   add("Limits", scaled_limits_sentence(report));
   add("Undecided", undecided_sentences(report.verdict, answer.headline));

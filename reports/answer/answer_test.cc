@@ -7,6 +7,7 @@
 
 #include "harness/check/judge.h"
 #include "harness/check/noise/shared_processors.h"
+#include "harness/check/resources/test_samples.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/safety/no_lost_acks.h"
@@ -213,7 +214,17 @@ TEST(Answer, ACrowdedCellAsksForCpuAndALowerRateInItsFirstLine) {
   std::vector<Check> checks = {{"outage shop.orders", [](const History& one) { return outage_checked(one, 2); }},
                                {"no_lost_acks shop.orders", acks_checked}};
   checks[0].judges_time = true;
-  Report report = judged_report(history, run_checks(history, checks).results);
+  const auto report_with = [&](const std::map<std::string, double>& cores) {
+    History sampled = history;
+    add_resource_samples(sampled, 0, 20, cores);
+    sampled.sort();
+    return judged_report(sampled, run_checks(sampled, checks).results);
+  };
+  EXPECT_THAT(verdict_table(report_with({{"shop-0", 0.5}, {kOthersUser, 1.5}})),
+              AllOf(StartsWith("INCONCLUSIVE: Other programs took CPU"), Not(HasSubstr("rate="))));
+  EXPECT_THAT(verdict_table(report_with({{"shop-0", 1.2}})), AllOf(HasSubstr("60 % busy"), Not(HasSubstr("rate="))));
+  Report report = report_with({{"shop-0", 1.9}});
+  EXPECT_THAT(answer_line(report, "Likely cause"), HasSubstr("shop 1.90"));
   EXPECT_THAT(
       verdict_table(report),
       AllOf(StartsWith(

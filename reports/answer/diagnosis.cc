@@ -163,6 +163,33 @@ RunDiagnosis diagnose_overload(const Report& report, const std::string& problem,
   return {problem + (command.empty() ? "." : "; try a lower rate:" + rates), "", next, command};
 }
 
+// A lower rate helps only if the load is what fills the machine.
+RunDiagnosis diagnose_cpu_shortage(const Report& report) {
+  const std::string& users = report.resources.cpu_users;
+  const std::string& again = report.record.command;
+  switch (report.resources.shortage) {
+    case CpuShortage::kLoad: {
+      RunDiagnosis diagnosis = diagnose_overload(report, "The cell needs more CPU than it got",
+                                                 "Use a machine with more CPUs, or lower the rate.");
+      diagnosis.cause = users;
+      return diagnosis;
+    }
+    case CpuShortage::kOtherPrograms:
+      return {"Other programs took CPU that the cell needed.", users, "Stop other work, and run again.", again};
+    case CpuShortage::kKubernetes:
+      return {"Kubernetes took CPU that the servers needed.", users, "Use a machine with more CPUs, or --on local."};
+    case CpuShortage::kFaults:
+      return {"The cell ran out of CPU during a fault.", users,
+              "Read the logs of the largest user in that time, or use a machine with more CPUs."};
+    case CpuShortage::kBursts:
+      return {"The servers competed for CPUs in short bursts.", users,
+              "Run for longer, or use a machine with more CPUs.", command_with(report, doubled_duration(report.plan))};
+    case CpuShortage::kUnknown:
+      break;
+  }
+  return {"The cell needs more CPU than it got.", "", "Stop other work, or use a machine with more CPUs.", again};
+}
+
 RunDiagnosis diagnose_unproven_fault(const Report& report) {
   RunDiagnosis diagnosis{"A fault did not take effect, so the run did not test it.", "",
                          "Check the fault's target and time, and run again.", report.record.command};
@@ -192,10 +219,7 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
     return {as_sentence("A fault missed its event: " + events->summary), "",
             "Check that the scenario causes the event during the wait, and run again.", again};
   }
-  if (undecided_check(verdict, Undecided::kMachineBusy) != nullptr) {
-    return diagnose_overload(report, "The cell needs more CPU than it got",
-                             "Stop other work, use a machine with more CPUs, or lower the rate.");
-  }
+  if (undecided_check(verdict, Undecided::kMachineBusy) != nullptr) return diagnose_cpu_shortage(report);
   if (undecided_check(verdict, Undecided::kTooFewClients) != nullptr) {
     return diagnose_overload(report, "The load had too few clients", "Raise the load's `clients`, or lower its rate.");
   }

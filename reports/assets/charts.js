@@ -315,15 +315,15 @@ function drawLag(panel) {
   cursorLine(panel, bottom);
 }
 
-// ---- The numbers that a `command` check printed
+// ---- Numbers over time: what a `command` check printed, or what the nodes of a component used
 
 function drawNumbers(panel) {
-  const { at, value } = panel.numbers;
+  const { at, lines } = panel.numbers;
   panel.svg.replaceChildren();
   panel.top = 6;
   const bottom = panel.height - 22;
   const shown = [...at.keys()].filter((index) => visible(at[index], at[index]));
-  const known = shown.map((index) => value[index] ?? 0);
+  const known = lines.flatMap((line) => shown.map((index) => line[index] ?? 0));
   const least = Math.min(0, ...known);
   const span = (Math.max(0, ...known) - least || 1) * 1.06;
   const y = (number) => bottom - ((number - least) / span) * (bottom - panel.top);
@@ -334,7 +334,9 @@ function drawNumbers(panel) {
     panel.svg.append(shape("text", { class: "tick", x: gutter.left - 8, y: y(tick) + 4, "text-anchor": "end" }, short.format(tick || 0)));
   }
   timeAxis(panel, bottom, true);
-  const path = linePath(panel, value, shown, (index) => at[index], y);
-  if (path) panel.svg.append(shape("path", { class: `line ${replicaClass(0)}`, d: path }));
+  lines.forEach((line, number) => {
+    const path = linePath(panel, line, shown, (index) => at[index], y);
+    if (path) panel.svg.append(shape("path", { class: `line ${replicaClass(number)}`, d: path }));
+  });
   cursorLine(panel, bottom);
 }

@@ -172,7 +172,32 @@ function addLag(place) {
 function addNumbers(place) {
   const numbers = data.numbers[Number(place.dataset.numbers)];
   place.append(element("div", { class: "chart-head" }, element("h4", {}, "The number that it printed")));
-  addPanel(place, { numbers, height: 170, draw: drawNumbers }, `The number that ${numbers.name} printed, over time.`);
+  addPanel(place, { numbers: { at: numbers.at, lines: [numbers.value] }, height: 170, draw: drawNumbers }, `The number that ${numbers.name} printed, over time.`);
+}
+
+// A chart for each component, all of the chosen resource.
+function addResources(place) {
+  const { at, groups } = data.resources;
+  const charts = groups.map((group) => {
+    const keys = group.nodes.length > 1 ? group.nodes.map((node, index) => [replicaClass(index), node.name]) : [];
+    const box = element("div", {}, element("div", { class: "chart-head" }, element("h4", {}, group.name), legend(keys)));
+    place.append(box);
+    return { group, box, panel: addPanel(box, { height: 110, draw: drawNumbers }, `Resource use of ${group.name} over time.`) };
+  });
+  const choose = () => {
+    const resource = Number(document.querySelector("input[name=resource]:checked").value);
+    for (const { group, box, panel } of charts) {
+      panel.numbers = { at, lines: group.nodes.map((node) => node.amounts[resource]) };
+      box.hidden = panel.numbers.lines.flat().every((amount) => amount === null);
+    }
+  };
+  choose();
+  for (const choice of document.querySelectorAll("input[name=resource]")) {
+    choice.addEventListener("change", () => {
+      choose();
+      draw();
+    });
+  }
 }
 
 // The charts at the start of a failed report. They keep their period: no zoom, no cursor.
@@ -262,6 +287,7 @@ function start() {
   for (const place of document.querySelectorAll("[data-workload]")) addWorkload(place);
   for (const place of document.querySelectorAll("[data-lag]")) addLag(place);
   for (const place of document.querySelectorAll("[data-numbers]")) addNumbers(place);
+  if (data.resources) addResources(document.getElementById("resources"));
   const overviewPlace = document.getElementById("overview");
   if (overviewPlace) addOverview(overviewPlace, lanes);
   const failurePlace = document.getElementById("failure-chart");

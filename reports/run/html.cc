@@ -158,7 +158,7 @@ std::string render_html(const Report& report) {
   html::Page page = page_of(report.record.scenario.name, conclusion.judgement);
   page.script = kReportScript;
   page.script_sha256 = kReportScriptSha256;
-  page.data = html::chart_data(report.timeline, report.commands);
+  page.data = html::chart_data(report.timeline, report.commands, report.resources);
   if (const std::string urgent = needs_person(report.verdict); !urgent.empty()) {
     page.body = fmt::format("<p class=\"urgent\" role=\"alert\">{}</p>\n", escape_markup(urgent));
   }
@@ -167,7 +167,7 @@ std::string render_html(const Report& report) {
   page.body += html::outage_section(report.timeline);
   page.body += html::error_section(report.errors);
   page.body += html::checks(report.verdict, report.timeline.faults);
-  page.body += html::charts(report.timeline, report.commands);
+  page.body += html::charts(report.timeline, report.commands, report.resources);
   page.body += html::steps(report.commands);
   page.body += html::faults(report);
   page.body += html::placement(report.record);

@@ -125,9 +125,41 @@ Json lag_json(const LagTimeline& lag) {
   return {{"name", lag.component}, {"limit", in_ms(lag.limit_s)}, {"nodes", nodes}};
 }
 
+Json resources_json(const ResourceReport& resources) {
+  Json json = {{"at", Json::array()}};
+  for (const double at_s : resources.at_s) json["at"].push_back(std::round(at_s * 1e3) / 1e3);
+  std::map<std::string_view, Json> groups;
+  for (const auto& [user, lines] : resources.lines) {
+    Json amounts = Json::array();
+    for (const ResourceReport::Line& line : lines) {
+      Json& values = amounts.emplace_back(Json::array());
+      for (const std::optional<double>& value : line) values.push_back(value ? Json(rounded(*value)) : Json(nullptr));
+    }
+    groups[group_of_user(user)].push_back({{"name", user}, {"amounts", std::move(amounts)}});
+  }
+  for (auto& [name, nodes] : groups)
+    json["groups"].push_back({{"name", name == kOthersUser ? "other programs" : name}, {"nodes", std::move(nodes)}});
+  return json;
+}
+
+std::string resources_card(const ResourceReport& resources) {
+  if (resources.at_s.empty()) return "";
+  std::string out = "<section class=\"card workload\"><h3>Resource use</h3>\n";
+  for (const std::string& finding : resources.findings)
+    out += fmt::format("<p class=\"small\">{}</p>\n", escape_markup(finding));
+  out += fmt::format("<p class=\"small soft\">{}</p>\n<div class=\"controls\"><fieldset><legend>Show</legend>",
+                     escape_markup(resources.cpu_users));
+  for (const ResourceKind& kind : kResourceKinds) {
+    out += fmt::format("<label><input type=\"radio\" name=\"resource\" value=\"{}\"{}> {} ({})</label>",
+                       static_cast<int>(kind.resource), kind.resource == Resource::kCpu ? " checked" : "", kind.title,
+                       kind.unit);
+  }
+  return out + "</fieldset></div><div id=\"resources\"></div></section>\n";
+}
+
 }  // namespace
 
-std::string charts(const Timeline& timeline, const CommandTimelines& commands) {
+std::string charts(const Timeline& timeline, const CommandTimelines& commands, const ResourceReport& resources) {
   std::string out =
       "<h2 id=\"time\">Timeline</h2>\n<div class=\"controls\" id=\"controls\" hidden>"
       "<fieldset><legend>Latency axis</legend><label><input type=\"radio\" name=\"scale\" value=\"log\" checked> "
@@ -147,13 +179,14 @@ std::string charts(const Timeline& timeline, const CommandTimelines& commands) {
     out += fmt::format("<section class=\"card workload\"><h3>{}</h3><div data-numbers=\"{}\"></div></section>\n",
                        escape_markup(commands.numbers[i].check), i);
   }
+  out += resources_card(resources);
   if (timeline.workloads.empty()) out += "<p class=\"card\">No operation was recorded.</p>\n";
   return out +
          "<noscript><p class=\"notice\">The charts need JavaScript. "
          "The rest of the report is complete without it.</p></noscript>\n";
 }
 
-std::string chart_data(const Timeline& timeline, const CommandTimelines& commands) {
+std::string chart_data(const Timeline& timeline, const CommandTimelines& commands, const ResourceReport& resources) {
   Json data = {{"from", microsecond(timeline.from_s)}, {"until", microsecond(timeline.until_s)}};
   for (const char* part : {"workloads", "faults", "roles", "marks"}) data[part] = Json::array();
   for (const WorkloadTimeline& workload : timeline.workloads) data["workloads"].push_back(workload_json(workload));
@@ -165,6 +198,7 @@ std::string chart_data(const Timeline& timeline, const CommandTimelines& command
       shown["value"].push_back(point.value ? Json(*point.value) : Json(nullptr));
     }
   }
+  if (!resources.at_s.empty()) data["resources"] = resources_json(resources);
   for (const FaultSpan& fault : timeline.faults) {
     Json json = {{"name", fault.name}, {"from", microsecond(fault.start_s)}};
     json["until"] = fault.end_s ? Json(microsecond(*fault.end_s)) : Json(nullptr);

@@ -24,8 +24,10 @@ namespace chamber::html {
 [[nodiscard]] std::string defaults_section(const RunRecord& record);
 
 // What the charts are drawn into, with the totals that stand there without a script.
-[[nodiscard]] std::string charts(const Timeline& timeline, const CommandTimelines& commands = {});
-[[nodiscard]] std::string chart_data(const Timeline& timeline, const CommandTimelines& commands = {});  // JSON
+[[nodiscard]] std::string charts(const Timeline& timeline, const CommandTimelines& commands = {},
+                                 const ResourceReport& resources = {});
+[[nodiscard]] std::string chart_data(const Timeline& timeline, const CommandTimelines& commands = {},
+                                     const ResourceReport& resources = {});  // JSON
 
 [[nodiscard]] std::string steps(const CommandTimelines& commands);
 [[nodiscard]] std::string faults(const Report& report);

@@ -10,6 +10,7 @@
 #include "harness/result/run_result.h"
 #include "reports/evidence/command_timelines.h"
 #include "reports/evidence/error_examples.h"
+#include "reports/evidence/resources.h"
 #include "reports/run/plan_values.h"
 #include "reports/run/server_logs.h"
 #include "reports/run/timeline.h"
@@ -28,6 +29,7 @@ struct Report {
   std::string overload = {};
   std::vector<std::string> logged_defect_texts = {};  // the `log` texts of known defects that a server did log
   CommandTimelines commands = {};
+  ResourceReport resources = {};
 };
 
 // Names inside a run folder.

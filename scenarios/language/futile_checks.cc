@@ -106,6 +106,8 @@ std::string why_futile(const CheckEntry& check, const Scenario& scenario, const 
   if (check.kind == "upheld") return why_nothing_is_upheld(check, scenario, vocabulary);
   if (check.kind == "replication_lag") return why_no_lag_is_measured(check, scenario, vocabulary);
   if (check.kind == "disk_use") return why_no_disk_is_measured(check, vocabulary);
+  if (check.kind == "resource_use" && check.parameters.get<double>("cpu").value_or(1) <= 0)
+    return "every node that runs uses some CPU; write a `cpu` above 0, in cores";
   if (check.kind == "lost_since") return why_no_loss_is_measured(check, scenario, has_fixed_times);
   if (check.kind == "roles_changed" &&
       check.parameters.get<std::int64_t>("times").value_or(1) > std::ssize(scenario.faults))

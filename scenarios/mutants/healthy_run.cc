@@ -13,6 +13,7 @@
 #include "harness/check/service/passes.h"
 #include "harness/check/steps/step_notes.h"
 #include "harness/history/notes.h"
+#include "harness/history/resources/samples.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/language/steps/commands.h"
@@ -193,6 +194,21 @@ class Simulation {
     add(last, TestRound::Stage::kLast);
   }
 
+  void add_idle_samples(const language::CheckEntry& first) {
+    // One series has the nodes of all such checks.
+    if (&first != &*std::ranges::find(plan_.checks, first.kind, &language::CheckEntry::kind)) return;
+    constexpr Duration kEvery = milliseconds(1000);
+    for (Duration time{}; time < *plan_.duration; time += kEvery) {
+      ResourceSample sample{at(time), at(time + kEvery), 1, {}};
+      for (const ResourceKind& kind : kResourceKinds) {
+        for (const language::CheckEntry& check : plan_.checks) {
+          if (check.kind == "resource_use") sample.users[*check.subject + "-0"][kind.resource] = 0;
+        }
+      }
+      event(sample.to, EventKind::kNote, std::string(kResourceNote), sample.text());
+    }
+  }
+
   void add_log_positions(const std::string& component) {
     std::uint64_t index = 0;
     for (Instant time = at(Duration::zero()); time <= end_; time += milliseconds(500), ++index) {
@@ -211,6 +227,7 @@ class Simulation {
     if (check.kind == language::kCommandCheck)
       add_test_rounds(language::command_check_name(check, plan_.checks), last_look);
     if (check.kind == "replication_lag") add_log_positions(*check.subject);
+    if (check.kind == "resource_use") add_idle_samples(check);
     if (check.kind == "disk_use") {
       event(last_look, EventKind::kNote, fmt::format("{}{}-0", kDiskUseNote, *check.subject),
             DiskReading{1, "data", 1}.text());

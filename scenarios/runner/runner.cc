@@ -29,6 +29,7 @@
 #include "scenarios/runner/fault_schedule.h"
 #include "scenarios/runner/nodes/crash_watch.h"
 #include "scenarios/runner/nodes/final_examination.h"
+#include "scenarios/runner/resources/resource_watch.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
@@ -172,6 +173,9 @@ class Run {
     FootprintWatch footprint;
     // Elsewhere the servers are no processes that this one sees.
     load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
+    std::jthread resources;  // the processes of somebody else's platform cannot be seen
+    if (request_.guard == nullptr)
+      resources = watch_resources(request_.platform.substrate(), *recorder_, *plan_.duration);
     const Instant begin = now();
     FaultSchedule faults(request_, *recorder_, roles, begin, healing_time_, steps_.get());
     schedule = &faults;
@@ -191,6 +195,7 @@ class Run {
     CHAMBER_CHECK(acts.finish());
     live.request_stop();
     live.join();
+    resources = {};
     outcome_.latest_wake = starvation.stop();
     outcome_.footprint = footprint.stop();
     outcome_.exposed = secrets.finish();

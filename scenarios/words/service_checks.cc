@@ -5,6 +5,7 @@
 
 #include "harness/check/recovery/recovery.h"
 #include "harness/check/recovery/served_again.h"
+#include "harness/check/resources/resource_use.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/capacity.h"
 #include "harness/check/service/disk_use.h"
@@ -157,6 +158,59 @@ Checks disk_use(const CheckRequest& request) {
       {request.name(), [options](const History& history) { return check_disk_use(history, options); }}};
 }
 
+// In the resource's unit.
+Result<double> resource_limit(const Parameters& parameters, const ResourceKind& kind) {
+  switch (kind.resource) {
+    case Resource::kCpu:
+      return parameters.get<double>(kind.key);
+    case Resource::kMemory:
+      return static_cast<double>(CHAMBER_TRY(parameters.get<document::ByteSize>(kind.key)).bytes) / (1 << 20);
+    case Resource::kOpenFiles:
+      return static_cast<double>(CHAMBER_TRY(parameters.get<std::int64_t>(kind.key)));
+    case Resource::kLogLines:
+      break;
+  }
+  return CHAMBER_TRY(parameters.get<document::Rate>(kind.key)).per_second();
+}
+
+Checks resource_use(const CheckRequest& request) {
+  std::vector<Check> checks;
+  for (const ResourceKind& kind : kResourceKinds) {
+    if (request.entry.parameters.find(kind.key) == nullptr) continue;
+    const ResourceUseOptions options{.component = request.subject(),
+                                     .resource = kind.resource,
+                                     .at_most = CHAMBER_TRY(resource_limit(request.entry.parameters, kind)),
+                                     .when = CHAMBER_TRY(when_of(request.entry))};
+    checks.push_back({request.name() + " " + kind.key,
+                      [options](const History& history) { return check_resource_use(history, options); }});
+  }
+  return checks;
+}
+
+CheckWord resource_use_word() {
+  ParameterSpec when = when_parameter();
+  when.doc = "The samples that count.";
+  return {
+      {.name = "resource_use",
+       .doc = "CPU, memory, open files and log output of each node of a component.",
+       .subject = Subject::kComponent,
+       .parameters = {{.name = "cpu", .type = ParameterType::kNumber, .doc = "The limit in cores, averaged over 5 s."},
+                      {.name = "memory",
+                       .type = ParameterType::kByteSize,
+                       .doc = "The limit for the resident memory.",
+                       .bounds = document::Bounds<std::int64_t>{1 << 20, std::int64_t{1} << 50}},
+                      {.name = "open_files",
+                       .type = ParameterType::kWhole,
+                       .doc = "The limit for the file descriptors, including sockets.",
+                       .bounds = document::Bounds<std::int64_t>{1, 1 << 30}},
+                      {.name = "log_lines",
+                       .type = ParameterType::kRate,
+                       .doc = "The limit for the lines on standard output and error, averaged over 5 s."},
+                      when},
+       .at_least_one_of = {"cpu", "memory", "open_files", "log_lines"}},
+      resource_use};
+}
+
 ParameterSpec needed(ParameterSpec parameter) {
   parameter.required = true;
   return parameter;
@@ -282,7 +336,8 @@ std::vector<CheckWord> service_checks() {
         .subject = Subject::kComponent,
         .parameters = {room},
         .requirements = {{Capability::kProvisioned, kOfSubject}}},
-       disk_use}};
+       disk_use},
+      resource_use_word()};
   all.insert(all.end(), of_whole.begin(), of_whole.end());
   return all;
 }

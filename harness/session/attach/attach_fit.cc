@@ -139,6 +139,9 @@ std::string why_entry_refused(const AttachedPlatform& platform, const language::
 std::string why_parts_refused(const AttachedPlatform& platform, const language::Plan& plan) {
   if (language::has_commands(plan))
     return "`setup`, `do: run` and the check `command` need an administrator's logins; test it with a platform file";
+  if (std::ranges::count(plan.checks, "resource_use", &language::CheckEntry::kind) > 0)
+    return "`resource_use` reads the servers' processes, which an attached run cannot see; test it with a platform "
+           "file";
   for (const language::FaultEntry& fault : plan.faults) {
     if (const std::string why = why_entry_refused(platform, plan, fault); !why.empty())
       return fmt::format("{}: {}", fault.name(), why);

@@ -64,6 +64,12 @@ TEST_F(AttachFit, KeysDisksAndKubernetesNodesAreNeverTouched) {
   EXPECT_THAT(why("failover/vault-step-down", {"broken=clean_up_fails"}), testing::HasSubstr("must not attach"));
 }
 
+TEST_F(AttachFit, LimitsOnResourcesAreRefused) {
+  EXPECT_THAT(
+      why("failover/vault-step-down", {"checks=[{resource_use: vault, cpu: 1}]", "fails_when.checks=[linearizable]"}),
+      testing::HasSubstr("an attached run cannot see"));
+}
+
 TEST_F(AttachFit, AScenariosOwnCommandsAreRefused) {
   expect_refusal("{at: 1s, do: run, command: vault status}", "need an administrator's logins");
   for (const char* const more : {"setup=[{run: vault status}]", "checks=[{command: vault status}]"}) {

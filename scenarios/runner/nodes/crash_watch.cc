@@ -28,20 +28,6 @@ std::uintmax_t log_size_of(const std::filesystem::path& log) {
   return missing ? 0 : size;
 }
 
-// A team need not name a container after its program.
-std::set<std::string> logging_processes(const Substrate& substrate, const NodeSpec& node) {
-  std::set<std::string> names;
-  for (const ProcessSpec& process : node.processes) names.insert(process.name);
-  if (!node.found) return names;
-  std::error_code no_logs;
-  const std::filesystem::path logs = std::filesystem::path(substrate.log_path(node.name, "")).parent_path();
-  for (const auto& file : std::filesystem::directory_iterator(logs, no_logs)) {
-    const std::string stem = file.path().stem();
-    if (stem.starts_with(node.name + ".")) names.insert(stem.substr(node.name.size() + 1));
-  }
-  return names;
-}
-
 bool ended_by_defect(const ProcessState& state) {
   return std::ranges::any_of(std::array{SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE}, [&](int number) {
     // A wrapper, such as a shell script, reports its child's signal in the exit code.
@@ -165,6 +151,20 @@ PanicExcuse panic_excuse_of(const language::FaultEntry& fault) {
 }
 
 }  // namespace
+
+// A team need not name a container after its program.
+std::set<std::string> logging_processes(const Substrate& substrate, const NodeSpec& node) {
+  std::set<std::string> names;
+  for (const ProcessSpec& process : node.processes) names.insert(process.name);
+  if (!node.found) return names;
+  std::error_code no_logs;
+  const std::filesystem::path logs = std::filesystem::path(substrate.log_path(node.name, "")).parent_path();
+  for (const auto& file : std::filesystem::directory_iterator(logs, no_logs)) {
+    const std::string stem = file.path().stem();
+    if (stem.starts_with(node.name + ".")) names.insert(stem.substr(node.name.size() + 1));
+  }
+  return names;
+}
 
 std::unique_ptr<Observer> watch_crashes(const ObserverRequest& request) {
   return std::make_unique<CrashWatch>(request);

@@ -1,0 +1,130 @@
+#include "harness/check/resources/resource_use.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <vector>
+
+#include "harness/check/noise/starvation.h"
+#include "harness/check/violations.h"
+
+namespace chamber {
+namespace {
+
+using SampleRuns = std::vector<std::span<const ResourceSample>>;
+
+bool has_middle_in(const ResourceSample& sample, const std::vector<Window>& windows, Duration margin = {}) {
+  return std::ranges::any_of(windows, [at = sample.middle(), margin](const Window& window) {
+    return at >= window.from && at - margin <= window.to;
+  });
+}
+
+// The runs of consecutive samples that count.
+SampleRuns counted_sample_runs(const History& history, std::span<const ResourceSample> samples, When when) {
+  const std::vector<Window> faults = fault_windows(history);
+  const auto counts = [&](const ResourceSample& sample) {
+    return when == When::kAlways || has_middle_in(sample, faults, kRecoveryMargin) == (when == When::kDuringFault);
+  };
+  SampleRuns runs;
+  for (auto first = std::ranges::find_if(samples, counts); first != samples.end();) {
+    const auto last = std::find_if_not(first, samples.end(), counts);
+    runs.emplace_back(first, last);
+    first = std::find_if(last, samples.end(), counts);
+  }
+  return runs;
+}
+
+// A node that spins can use only the CPU that other programs leave.
+bool is_mostly_starved(const History& history, const SampleRuns& runs, std::uint64_t samples) {
+  const std::vector<Window> starved = starved_windows(history, "cell");
+  std::uint64_t count = 0;
+  for (const auto& run : runs) {
+    for (const ResourceSample& sample : run) count += has_middle_in(sample, starved) ? 1 : 0;
+  }
+  return 2 * count > samples;
+}
+
+std::set<std::string> sampled_nodes_of(const SampleRuns& runs, const std::string& component) {
+  std::set<std::string> nodes;
+  for (const auto& run : runs) {
+    for (const auto& [user, amounts] : run.front().users) {
+      if (user != component && group_of_user(user) == component) nodes.insert(user);
+    }
+  }
+  return nodes;
+}
+
+}  // namespace
+
+std::optional<ResourcePeak> peak_use(std::span<const ResourceSample> samples, const std::string& user,
+                                     Resource resource) {
+  const Duration least = kind_of(resource).is_rate ? kRateAveragedOver : Duration::zero();
+  std::vector<double> sums{0};  // of amount times length, before each sample
+  std::vector<double> lengths{0};
+  std::optional<ResourcePeak> peak;
+  std::size_t first = 0;
+  for (std::size_t last = 0; last < samples.size(); ++last) {
+    const std::optional<double> amount = samples[last].amount(user, resource);
+    if (!amount) return std::nullopt;
+    const double length = seconds(samples[last].to - samples[last].from);
+    sums.push_back(sums.back() + *amount * length);
+    lengths.push_back(lengths.back() + length);
+    const Instant to = samples[last].to;
+    while (first < last && to - samples[first + 1].from >= least) ++first;
+    if (to - samples[first].from < least && (peak || last + 1 < samples.size())) continue;
+    // Rounded, so that a steady use equals itself whatever the sums lose.
+    const double mean = std::round((sums.back() - sums[first]) / (lengths.back() - lengths[first]) * 1e4) / 1e4;
+    if (!peak || mean > peak->amount) peak = ResourcePeak{mean, samples[first].from, to};
+  }
+  return peak;
+}
+
+CheckResult check_resource_use(const History& history, const ResourceUseOptions& options) {
+  const ResourceKind& kind = kind_of(options.resource);
+  CheckResult result;
+  result.check = fmt::format("resource_use {} {}", options.component, kind.key);
+  const std::vector<ResourceSample> samples = resource_samples(history);
+  const SampleRuns runs = counted_sample_runs(history, samples, options.when);
+  for (const auto& run : runs) result.operations += run.size();
+  std::set<std::string> unmeasured;
+  std::string greediest;
+  double most = 0;
+  for (const std::string& node : sampled_nodes_of(runs, options.component)) {
+    std::optional<ResourcePeak> highest;
+    for (const auto& run : runs) {
+      const std::optional<ResourcePeak> peak = peak_use(run, node, options.resource);
+      if (!peak) unmeasured.insert(node);
+      if (peak && (!highest || peak->amount > highest->amount)) highest = peak;
+    }
+    if (!highest) continue;
+    result.evidence.push_back(fmt::format("{}: {} from {} to {}", node, kind.text(highest->amount),
+                                          history.when(highest->from), history.when(highest->to)));
+    if (highest->amount > options.at_most)
+      add_violation(result, ViolationClass::kOther, history, highest->from, highest->to).nodes.push_back(node);
+    if (greediest.empty() || highest->amount > most) {
+      greediest = node;
+      most = highest->amount;
+    }
+  }
+  if (result.violations.empty() && (greediest.empty() || !unmeasured.empty())) {
+    result.summary = unmeasured.empty()
+                         ? "no sample of its nodes lies in that time"
+                         : fmt::format("the {} of {} was not measured", kind.title, fmt::join(unmeasured, ", "));
+    return result;
+  }
+  result.budget = Budget{result.check, options.at_most, most, kind.unit, "scenario"};
+  result.judgement = result.violations.empty() ? Judgement::kPass : Judgement::kFail;
+  result.summary = fmt::format("the {} of {} reached {}, the limit is {:g} {}", kind.title, greediest, kind.text(most),
+                               options.at_most, kind.unit);
+  if (result.judgement == Judgement::kPass && options.resource == Resource::kCpu &&
+      is_mostly_starved(history, runs, result.operations)) {
+    result.judgement = Judgement::kInconclusive;
+    result.undecided = Undecided::kMachineBusy;
+    result.summary += "; but other programs took CPU that it might have used";
+  }
+  return result;
+}
+
+}  // namespace chamber

@@ -1,0 +1,102 @@
+#include "harness/check/resources/resource_use.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/check/noise/starvation.h"
+#include "harness/check/resources/test_samples.h"
+#include "harness/check/testing/test_histories.h"
+
+namespace chamber {
+namespace {
+
+class ResourceUseTest : public testing::Test {
+ protected:
+  CheckResult judged(double at_most, When when = When::kAlways, Resource resource = Resource::kCpu) {
+    history_.sort();
+    return check_resource_use(history_, {"identity", resource, at_most, when});
+  }
+
+  History history_;
+};
+
+TEST_F(ResourceUseTest, ASampleIsReadAsItWasWritten) {
+  ResourceSample sample{at_ms(500), at_ms(2000), 8, {}};
+  sample.users["vault-0"][Resource::kCpu] = 0.1234;
+  sample.users["vault-0"][Resource::kLogLines] = 7;
+  EXPECT_EQ(sample.text(), "1500 8\nvault-0 0.123 - - 7");
+  for (const char* const text : {"1500 8\nvault-0 0.123 nan -1 7 a later column", "0 8", "", "1e300 2"})
+    history_.events.push_back({sample.to, EventKind::kNote, std::string(kResourceNote), text});
+  const std::vector<ResourceSample> read = resource_samples(history_);
+  ASSERT_EQ(read.size(), 1U);
+  EXPECT_EQ(read[0].from, sample.from);
+  EXPECT_EQ(read[0].text(), sample.text());
+  EXPECT_FALSE(is_on_timeline(history_.events[0]));
+}
+
+TEST_F(ResourceUseTest, TheLimitIsForEachNodeOfTheComponentInTheChosenTime) {
+  add_resource_samples(history_, 0, 10, {{"identity-0", 0.2}, {"identity-1", 0.2}, {"identity-proxy-0", 1}});
+  add_resource_samples(history_, 10, 22, {{"identity-0", 0.2}, {"identity-1", 0.6}});
+  add_resource_samples(history_, 22, 30, {{"identity-0", 0.2}, {"identity-1", 0.2}});
+  add_proven_fault(history_, 10, 20, "kill postgres-0");
+  EXPECT_EQ(judged(0.2, When::kNoFault).judgement, Judgement::kPass);
+  EXPECT_EQ(judged(0.6).judgement, Judgement::kPass);
+  const CheckResult spun = judged(0.3, When::kDuringFault);
+  EXPECT_EQ(spun.judgement, Judgement::kFail);
+  EXPECT_EQ(spun.summary, "the CPU use of identity-1 reached 0.60 cores, the limit is 0.3 cores");
+  ASSERT_EQ(spun.violations.size(), 1U);
+  EXPECT_THAT(spun.violations[0].nodes, testing::ElementsAre("identity-1"));
+}
+
+TEST_F(ResourceUseTest, ARateIsAveragedAndALevelIsNot) {
+  for (const Resource resource : {Resource::kCpu, Resource::kMemory}) {
+    history_ = {};
+    add_resource_samples(history_, 0, 10, {{"identity-0", 0}}, resource);
+    add_resource_samples(history_, 10, 11, {{"identity-0", 1}}, resource);
+    EXPECT_EQ(judged(0.2, When::kAlways, resource).judgement,
+              resource == Resource::kCpu ? Judgement::kPass : Judgement::kFail);
+  }
+}
+
+TEST_F(ResourceUseTest, WhatWasNotMeasuredIsNoPass) {
+  EXPECT_EQ(judged(1).judgement, Judgement::kInconclusive);
+  add_resource_samples(history_, 0, 10, {{"identity-0", 0.1}});
+  EXPECT_EQ(judged(1).judgement, Judgement::kPass);
+  EXPECT_EQ(judged(1, When::kDuringFault).judgement, Judgement::kInconclusive);
+  EXPECT_EQ(judged(1, When::kAlways, Resource::kOpenFiles).summary,
+            "the number of open files of identity-0 was not measured");
+}
+
+TEST_F(ResourceUseTest, AStarvedCellCannotPassALimitOnCpu) {
+  add_resource_samples(history_, 0, 10, {{"identity-0", 0.1}});
+  history_.events.push_back({at_ms(1000), EventKind::kNote, "starved cell", std::string(kStarvedBegins)});
+  history_.events.push_back({at_ms(9000), EventKind::kNote, "starved cell", "0 % of the CPUs idle"});
+  EXPECT_EQ(judged(0.3).undecided, Undecided::kMachineBusy);
+  EXPECT_EQ(judged(0.05).judgement, Judgement::kFail);
+}
+
+TEST_F(ResourceUseTest, ThePeakIsThatOfTheDefinition) {
+  for (const std::uint64_t seed : test_seeds()) {
+    Random random(seed);
+    for (int round = 0; round < 500; ++round) {
+      history_ = {};
+      std::vector<double> used(1 + random.below(12));
+      for (std::size_t i = 0; i < used.size(); ++i) {
+        used[i] = static_cast<double>(random.below(100)) / 100;
+        add_resource_samples(history_, static_cast<int>(i), static_cast<int>(i) + 1, {{"identity-0", used[i]}});
+      }
+      const std::size_t width = std::min<std::size_t>(5, used.size());
+      double expected = 0;
+      for (std::size_t first = 0; first + width <= used.size(); ++first) {
+        double sum = 0;
+        for (std::size_t i = first; i < first + width; ++i) sum += used[i];
+        expected = std::max(expected, sum / static_cast<double>(width));
+      }
+      ASSERT_NEAR(judged(0.5).budget.value_or(Budget()).observed, expected, 1e-3)
+          << "seed " << seed << ", round " << round;
+    }
+  }
+}
+
+}  // namespace
+}  // namespace chamber

@@ -1,0 +1,29 @@
+// Made-up samples of resource use, for tests.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "harness/history/resources/samples.h"
+
+namespace chamber {
+
+// One for each second from `from_s` until `until_s`, on a machine with two CPUs. Sort the history afterwards.
+inline void add_resource_samples(History& history, int from_s, int until_s, const std::map<std::string, double>& used,
+                                 Resource resource = Resource::kCpu) {
+  for (int second = from_s; second < until_s; ++second) {
+    const Instant from = history.origin + std::chrono::seconds(second);
+    ResourceSample sample{from, from + std::chrono::seconds(1), 2, {}};
+    for (const auto& [user, amount] : used) sample.users[user][resource] = amount;
+    history.events.push_back({sample.to, EventKind::kNote, std::string(kResourceNote), sample.text()});
+  }
+}
+
+inline void add_proven_fault(History& history, int from_s, int until_s, const std::string& name) {
+  const Instant from = history.origin + std::chrono::seconds(from_s);
+  history.events.push_back({from, EventKind::kFaultStart, name, ""});
+  history.events.push_back({from, EventKind::kFaultProved, name, ""});
+  history.events.push_back({history.origin + std::chrono::seconds(until_s), EventKind::kFaultEnd, name, ""});
+}
+
+}  // namespace chamber
