@@ -69,6 +69,29 @@ TEST(Latency, CountsFromTheIntendedStart) {
   EXPECT_EQ(result.judgement, Judgement::kFail);
 }
 
+TEST(Latency, TheWarmUpAndTheFinalReadsDoNotCount) {
+  HistoryBuilder builder = with_slow_middle();
+  builder.event(1000, EventKind::kLoadStart, "w");
+  for (std::int64_t at = 9000; at < 9050; ++at) builder.add("w", 0, Function::kRead, 0, 1, at, at + 400).final = true;
+  const auto judge = [&](Duration warm_up) {
+    return check_latency(builder.history(), {.workload = "w", .at_most = milliseconds(10), .warm_up = warm_up});
+  };
+  EXPECT_EQ(judge(milliseconds(4900)).judgement, Judgement::kFail);
+  EXPECT_EQ(judge(milliseconds(5000)).judgement, Judgement::kPass);
+  EXPECT_EQ(judge(milliseconds(5000)).operations, 300U);
+  EXPECT_THAT(judge(milliseconds(5000)).summary, HasSubstr("(it rests on the slowest 4 requests), the limit is"));
+}
+
+TEST(Latency, APercentileOfFewRequestsSaysSo) {
+  EXPECT_EQ(few_requests_remark(0.99, 99), " (it rests on the slowest request)");
+  EXPECT_EQ(few_requests_remark(0.99, 108), " (it rests on the slowest 2 requests)");
+  EXPECT_TRUE(rests_on_few(0.99, 499));
+  EXPECT_FALSE(rests_on_few(0.99, 500));
+  EXPECT_FALSE(rests_on_few(0.5, 100));
+  EXPECT_FALSE(rests_on_few(1, 100)) << "a maximum is one request by definition";
+  EXPECT_FALSE(rests_on_few(0.99, 0));
+}
+
 TEST(Latency, TooFewAreInconclusive) {
   HistoryBuilder builder = with_slow_middle();
   EXPECT_EQ(check_latency(builder.history(), {.workload = "w", .at_most = milliseconds(10), .least_operations = 5000})

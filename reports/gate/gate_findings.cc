@@ -7,6 +7,7 @@
 #include <set>
 
 #include "harness/check/run_facts.h"
+#include "harness/check/service/latency.h"
 #include "reports/format/figures.h"
 
 namespace chamber::gate {
@@ -183,22 +184,25 @@ RuleFinding availability(const GateRule& rule, const Cases& cases, const Surroun
 RuleFinding latency(const GateRule& rule, const Cases& cases, const Surroundings&) {
   RuleFinding finding;
   double worst = 0;
+  std::string remark_on_worst;
   std::uint64_t measured = 0;
   const double most = seconds(**rule.limit) * 1000;
   for (const Measurement& one : measurements_of(cases)) {
     for (const matrix::Service& service : one.attempt.facts.services) {
       if (!wanted(rule, service.workload) || !service.p99_ms) continue;
       ++measured;
+      const std::string remark = few_requests_remark(0.99, service.operations);
+      if (*service.p99_ms >= worst) remark_on_worst = remark;
       worst = std::max(worst, *service.p99_ms);
       if (*service.p99_ms < most) continue;
       finding.offenders.push_back(
-          one.offender(fmt::format("{}: p99 {}", service.workload, milliseconds_text(*service.p99_ms))));
+          one.offender(fmt::format("{}: p99 {}{}", service.workload, milliseconds_text(*service.p99_ms), remark)));
     }
   }
   finding.holds = measured > 0 && finding.offenders.empty();
-  finding.evidence = measured == 0
-                         ? "nothing was measured outside of faults"
-                         : fmt::format("worst p99 {} in {}", milliseconds_text(worst), plural(measured, "measurement"));
+  finding.evidence = measured == 0 ? "nothing was measured outside of faults"
+                                   : fmt::format("worst p99 {}{} in {}", milliseconds_text(worst), remark_on_worst,
+                                                 plural(measured, "measurement"));
   return finding;
 }
 

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/check/noise/shared_processors.h"
+#include "harness/check/service/latency.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/run/html_parts.h"
@@ -32,10 +33,15 @@ std::string totals(const WorkloadTimeline& workload) {
     out += fmt::format("<td>{}</td>", count_text(count));
   }
   const LatencySummary latency = workload.latency.value_or(LatencySummary{});
-  for (const double value : {latency.p50, latency.p99, latency.p999, latency.greatest}) {
-    out += fmt::format("<td>{}</td>", workload.latency ? milliseconds_text(value) : "–");
+  bool has_few = false;
+  for (const auto& [quantile, value] :
+       {std::pair(0.5, latency.p50), {0.99, latency.p99}, {0.999, latency.p999}, {1.0, latency.greatest}}) {
+    const bool is_of_few = workload.latency && rests_on_few(quantile, workload.ok);
+    has_few = has_few || is_of_few;
+    out += fmt::format("<td>{}{}</td>", workload.latency ? milliseconds_text(value) : "–", is_of_few ? " *" : "");
   }
-  return out + "</tr></tbody></table></div>\n";
+  out += "</tr></tbody></table></div>\n";
+  return has_few ? out + "<p class=\"small soft\">* It rests on five requests or fewer.</p>\n" : out;
 }
 
 std::string errors(const WorkloadTimeline& workload) {

@@ -115,6 +115,8 @@ std::string why_futile(const CheckEntry& check, const Scenario& scenario, const 
   if (!has_fixed_times) return "";
   if (check.kind == "refused") return why_nothing_is_refused(check, scenario);
   if (check.kind == "served_again") return why_no_period_is_quiet(check, scenario, vocabulary);
+  if (check.kind == "latency" && fixed_time(check, "warm_up") >= *scenario.duration)
+    return "the load is not longer than `warm_up`; raise `duration`, or lower `warm_up`";
   if (check.kind == "throughput" && fixed_time(check, "over") > *scenario.duration)
     return "the load is shorter than `over`; raise `duration`, or lower `over`";
   if (check.kind == "staleness" && fixed_time(check, "at_most") > *scenario.duration + *scenario.settle)

@@ -65,12 +65,14 @@ Checks latency(const CheckRequest& request) {
   for (const auto& [name, quantile] : kQuantiles) {
     const auto at_most = CHAMBER_TRY(request.entry.parameters.maybe<Duration>(name));
     if (!at_most) continue;
-    const LatencyOptions options{.workload = request.subject(),
-                                 .quantile = quantile,
-                                 .at_most = *at_most,
-                                 .when = CHAMBER_TRY(when_of(request.entry)),
-                                 .which = CHAMBER_TRY(which_of(request.entry)),
-                                 .margin = kRecoveryMargin};
+    const LatencyOptions options{
+        .workload = request.subject(),
+        .quantile = quantile,
+        .at_most = *at_most,
+        .when = CHAMBER_TRY(when_of(request.entry)),
+        .which = CHAMBER_TRY(which_of(request.entry)),
+        .margin = kRecoveryMargin,
+        .warm_up = CHAMBER_TRY(request.entry.parameters.maybe<Duration>("warm_up")).value_or(Duration::zero())};
     checks.push_back({.name = request.name() + " " + name,
                       .run = [options](const History& history) { return check_latency(history, options); },
                       .judges_time = true,
@@ -268,7 +270,9 @@ std::vector<CheckWord> checks_of_clients() {
                        latency_parameter("p95", "The limit for the 95th percentile."),
                        latency_parameter("p99", "The limit for the 99th percentile."),
                        latency_parameter("p999", "The limit for the 99.9th percentile."),
-                       latency_parameter("max", "The limit for the slowest operation."), when, what},
+                       latency_parameter("max", "The limit for the slowest operation."), when, what,
+                       latency_parameter("warm_up",
+                                         "The time at the start of the load whose operations do not count.")},
         .at_least_one_of = {"p50", "p95", "p99", "p999", "max"}},
        latency},
       {{.name = "availability",

@@ -10,6 +10,7 @@
 #include "harness/check/noise/slow_clock.h"
 #include "harness/check/safety/key_record.h"
 #include "harness/check/safety/missed_writes.h"
+#include "harness/check/service/latency.h"
 #include "harness/check/windows.h"
 
 namespace chamber {
@@ -136,8 +137,9 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   const std::size_t hundredth = result.operations / 100;
   const Duration p99 = hundredth < stale.size() ? stale[hundredth].age() : Duration::zero();
   result.summary =
-      fmt::format("{} of {} reads missed an acknowledged write; the oldest by {}, p99 {}; {} could be too old",
-                  stale.size(), reads, human(oldest), human(p99), result.operations);
+      fmt::format("{} of {} reads missed an acknowledged write; the oldest by {}, p99 {}{}; {} could be too old",
+                  stale.size(), reads, human(oldest), human(p99),
+                  stale.empty() ? "" : few_requests_remark(0.99, result.operations), result.operations);
   constexpr std::size_t kMostExamples = 3;
   for (const StaleRead& one : stale) {
     add_finding(result, fmt::format("{} old: {}", human(one.age()), history.describe(*one.read)),

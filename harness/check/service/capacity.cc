@@ -70,8 +70,9 @@ CheckResult check_capacity(const History& history, const CapacityOptions& option
     carried_all = carried_all && carries;
     if (carried_all) highest = step.per_second;
     result.evidence.push_back(fmt::format(
-        "{:.0f}/s: {} of {:.0f} served, p{:g} {}{}{}", step.per_second, carried.served, scheduled,
-        options.quantile * 100, human(observed), carries ? "" : ": not sustained",
+        "{:.0f}/s: {} of {:.0f} served, p{:g} {}{}{}{}", step.per_second, carried.served, scheduled,
+        options.quantile * 100, human(observed), few_requests_remark(options.quantile, carried.latencies.size()),
+        carries ? "" : ": not sustained",
         without_cpu > Duration{} ? fmt::format("; the machine was starved of CPU for {}", human(without_cpu)) : ""));
     from = to;
   }

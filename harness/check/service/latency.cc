@@ -19,7 +19,24 @@ std::string quantile_name(double quantile) {
   return quantile >= 1 ? "max" : fmt::format("p{:g}", quantile * 100);
 }
 
+// The operation at the quantile, and those above it.
+std::uint64_t slowest_that_decide(double quantile, std::uint64_t operations) {
+  const auto rank = static_cast<std::uint64_t>(std::ceil(quantile * static_cast<double>(operations)));
+  return operations + 1 - std::clamp<std::uint64_t>(rank, 1, operations + 1);
+}
+
 }  // namespace
+
+bool rests_on_few(double quantile, std::uint64_t operations) {
+  constexpr std::uint64_t kFew = 5;
+  return operations > 0 && quantile < 1 && slowest_that_decide(quantile, operations) <= kFew;
+}
+
+std::string few_requests_remark(double quantile, std::uint64_t operations) {
+  if (!rests_on_few(quantile, operations)) return "";
+  const std::uint64_t few = slowest_that_decide(quantile, operations);
+  return few == 1 ? " (it rests on the slowest request)" : fmt::format(" (it rests on the slowest {} requests)", few);
+}
 
 std::optional<Duration> waited(const History& history, const Operation& operation) {
   if (operation.outcome == Outcome::kOk) return latency(operation);
@@ -44,8 +61,10 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   std::map<Function, std::vector<Duration>> kinds;
   std::vector<const Operation*> late;
   std::uint64_t answered_in_time = 0;
+  const Instant warm_from = load_start(history, options.workload).value_or(history.origin) + options.warm_up;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
-    if (!is(*operation, options.which)) continue;
+    const bool warms_up = options.warm_up > Duration::zero() && operation->intended < warm_from;
+    if (operation->final || warms_up || !is(*operation, options.which)) continue;
     const auto time = waited(history, *operation);
     if (!time) continue;
     latencies.push_back(*time);
@@ -64,8 +83,9 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
       result.check, seconds(options.at_most) * kMilliseconds, seconds(observed) * kMilliseconds, "ms", options.source,
       true};
   result.judgement = observed <= options.at_most ? Judgement::kPass : Judgement::kFail;
-  result.summary = fmt::format("{} of {} operations is {}, the limit is {}", quantile, latencies.size(),
-                               human(observed), human(options.at_most));
+  result.summary =
+      fmt::format("{} of {} operations is {}{}, the limit is {}", quantile, latencies.size(), human(observed),
+                  few_requests_remark(options.quantile, latencies.size()), human(options.at_most));
   for (auto& [kind, times] : kinds) {
     const auto slow = std::ranges::count_if(times, [&](Duration time) { return time > options.at_most; });
     const bool too_many = beyond_chance(static_cast<std::uint64_t>(slow), times.size(), 1 - options.quantile);
@@ -73,8 +93,8 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
     const Duration of_kind = exact_quantile(times, options.quantile);
     result.judgement = Judgement::kFail;
     result.budget->observed = seconds(of_kind) * kMilliseconds;
-    result.summary +=
-        fmt::format("; but {} of {} {} operations is {}", quantile, times.size(), to_string(kind), human(of_kind));
+    result.summary += fmt::format("; but {} of {} {} operations is {}{}", quantile, times.size(), to_string(kind),
+                                  human(of_kind), few_requests_remark(options.quantile, times.size()));
   }
   if (result.judgement == Judgement::kFail) {
     for (const Operation* one : late) add_violation(result, ViolationClass::kSlow, history, one->intended, one->end);
@@ -85,10 +105,11 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
     result.judgement = Judgement::kInconclusive;
     result.summary += "; but clients timed out before the limit, so their latency is unknown: raise the load's timeout";
   }
-  result.evidence.push_back(fmt::format("p50 {}, p90 {}, p99 {}, p99.9 {}, max {}",
-                                        human(exact_quantile(latencies, 0.5)), human(exact_quantile(latencies, 0.9)),
-                                        human(exact_quantile(latencies, 0.99)), human(exact_quantile(latencies, 0.999)),
-                                        human(exact_quantile(latencies, 1))));
+  std::string& spread = result.evidence.emplace_back();
+  for (const double one : {0.5, 0.9, 0.99, 0.999, 1.0}) {
+    spread += fmt::format("{}{} {}{}", spread.empty() ? "" : ", ", quantile_name(one),
+                          human(exact_quantile(latencies, one)), few_requests_remark(one, latencies.size()));
+  }
   return result;
 }
 

@@ -22,6 +22,7 @@ struct LatencyOptions {
   Which which = Which::kAll;
   Duration margin = {};                  // see operations_of()
   std::uint64_t least_operations = 100;  // fewer in those windows: inconclusive
+  Duration warm_up = {};                 // from the start of the load; its operations do not count
 };
 
 // How long a client waited for its answer. For one that did not come in its time, or that it had no chance to ask for:
@@ -31,6 +32,12 @@ struct LatencyOptions {
 // The smallest of `values` that `quantile` of them don't exceed (nearest rank); zero when there are none. Reorders.
 [[nodiscard]] Duration exact_quantile(std::vector<Duration>& values, double quantile);
 
+// Whether so few of the operations lie above the quantile that one burst decides it.
+[[nodiscard]] bool rests_on_few(double quantile, std::uint64_t operations);
+// " (it rests on the slowest 2 requests)" if so, to follow the figure; otherwise empty.
+[[nodiscard]] std::string few_requests_remark(double quantile, std::uint64_t operations);
+
+// The final reads do not count: they come all at once, and not at the load's rate.
 [[nodiscard]] CheckResult check_latency(const History& history, const LatencyOptions& options);
 
 }  // namespace chamber
