@@ -7,6 +7,7 @@
 
 #include "harness/base/log.h"
 #include "harness/history/probe_reads.h"
+#include "harness/load/spread/jitter.h"
 
 namespace chamber::load {
 
@@ -25,7 +26,8 @@ void Probes::run(const std::stop_token& stop) {
   std::list<std::future<void>> under_way;
   std::uint32_t number = 0;
   Instant last_start;
-  for (unsigned tick = 0; sleep_until(now() + options_.every / kTicks, stop); ++tick) {
+  Jitter jitter(workload_.name());
+  for (unsigned tick = 0; sleep_until(now() + jitter.around(options_.every / kTicks), stop); ++tick) {
     under_way.remove_if([](const auto& one) { return one.wait_for(Duration::zero()) == std::future_status::ready; });
     // It takes several probes to show an outage, so the next one comes early after a refusal or during a long wait.
     const bool is_suspect = under_way.empty() ? has_failed_.load() : now() - last_start >= std::chrono::seconds(1);

@@ -5,6 +5,7 @@
 #include "chaos/fault.h"
 #include "harness/base/eventually.h"
 #include "harness/check/roles.h"
+#include "harness/load/spread/jitter.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/words/words.h"
 
@@ -88,6 +89,7 @@ void RoleWatch::watch(Component& component, const std::string& role, bool is_at_
   constexpr Duration kOften = std::chrono::milliseconds(250);
   constexpr Duration kSeldom = std::chrono::seconds(1);
   RoleTracker tracker(role);
+  load::Jitter jitter(role);
   Instant due;
   do {
     const bool is_quiet = is_calm();
@@ -99,7 +101,7 @@ void RoleWatch::watch(Component& component, const std::string& role, bool is_at_
       recorder_.event(event.kind, event.subject, event.detail);
     if (auto successors = tracker.take_successors(); !successors.empty())
       board_.post(EventBoard::Kind::kRole, role, std::move(successors));
-  } while (sleep_until(now() + kOften, stop));
+  } while (sleep_until(now() + jitter.around(kOften), stop));
 }
 
 }  // namespace chamber

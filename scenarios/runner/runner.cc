@@ -16,6 +16,7 @@
 #include "harness/load/load_end.h"
 #include "harness/load/open_loop.h"
 #include "harness/load/session.h"
+#include "harness/load/spread/jitter.h"
 #include "harness/load/starvation_watch.h"
 #include "harness/net/wire/switch.h"
 #include "scenarios/language/load_steps.h"
@@ -182,7 +183,11 @@ class Run {
     Acts acts(request_.platform, broken_, begin + *plan_.duration / 3);
     const std::jthread jump = jump_clock_amid(begin + *plan_.duration / 3);
     std::jthread live([&](const std::stop_token& stop) { show(faults, begin, stop); });
-    const Result<void> loaded = side_by_side(parts_, [this](Part& part) -> Result<void> {
+    const Result<void> loaded = side_by_side(parts_, [this, begin](Part& part) -> Result<void> {
+      const auto index = static_cast<std::size_t>(&part - parts_.data());
+      // After a stop the load ends at once.
+      static_cast<void>(
+          sleep_until(begin + load::load_offset(index, parts_.size(), part.entry->rate->per_second()), request_.stop));
       part.summary = part.loop->run(request_.stop);
       if (!part.summary) return tl::unexpected(part.summary.error());
       return {};

@@ -7,6 +7,7 @@
 #include "harness/base/eventually.h"
 #include "harness/base/proc.h"
 #include "harness/base/secret_search.h"
+#include "harness/load/spread/jitter.h"
 
 namespace chamber {
 
@@ -14,9 +15,10 @@ SecretWatch::SecretWatch(std::function<std::vector<pid_t>()> processes, std::str
     : processes_(std::move(processes)),
       operators_mark_(std::move(operators_mark)),
       thread_([this](const std::stop_token& stop) {
+        load::Jitter jitter("secrets");
         do {
           look();
-        } while (sleep_until(now() + kEvery, stop));
+        } while (sleep_until(now() + jitter.around(kEvery), stop));
         look();
       }) {}
 
