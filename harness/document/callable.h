@@ -35,7 +35,7 @@ class Callable<R(Arguments...)> {
  public:
   template <typename Function>
   requires(!std::is_same_v<Function, Callable>) Callable(Function function)
-      : function_(new Function(std::move(function)),
+      : function_(static_cast<const void*>(new Function(std::move(function))),
                   [](const void* object) { delete static_cast<const Function*>(object); }),
         call_([](const void* object, Arguments... arguments) -> R {
           return (*static_cast<const Function*>(object))(static_cast<Arguments&&>(arguments)...);
