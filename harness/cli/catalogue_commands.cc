@@ -6,14 +6,18 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/registry/registry.h"
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/servers/table.h"
+#include "fixtures/service/file/service_file.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/explain/schemas.h"
 #include "harness/cli/matrix/matrix_commands.h"
+#include "harness/document/parse.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/wire_format.h"
+#include "reports/gate/gate.h"
 #include "reports/run/render.h"
 #include "reports/run/report.h"
 #include "scenarios/language/catalogue.h"
@@ -31,6 +35,35 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// Validates a gate or a service file, and names the command that validates the other kinds. `as_scenario` is the
+// answer for a file that is none of them.
+Result<int> describe_other_file(const DescribeOptions& options, const fs::path& path, const Error& as_scenario) {
+  const std::string file = path.string();
+  const auto text = document::read_text(path);
+  document::Mistakes of_syntax;
+  const auto root = text ? document::parse(*text, file, of_syntax) : std::nullopt;
+  const std::string kind = root ? CHAMBER_TRY(schema_of_file(*root)) : "scenario";
+  if (kind == "scenario") return tl::unexpected(as_scenario);
+  const auto refer_to = [&file](std::string_view what, const std::string& command) -> Result<int> {
+    return fail(ErrorKind::kInput, "{} is {}, not a scenario; `chamber {}` checks it", file, what, command);
+  };
+  if (kind == "matrix") return refer_to("a matrix", "matrix plan " + file);
+  if (kind == "environments") return refer_to("a file of environments", "matrix plan quick");
+  if (kind == "platform") return refer_to("a platform file", "doctor --no-cluster --on " + file);
+  if (kind == "attach") return refer_to("an attach file", "doctor --on " + file);
+  if (!options.overrides.empty() || options.broken)
+    return fail(ErrorKind::kInput, "{} is a {} file; --set and --broken are for scenarios", file, kind);
+  if (kind == "gate") {
+    CHAMBER_TRY(read_gate(*text, file));
+  } else {
+    CHAMBER_TRY(service::read_service_file({.file = file, .text = *text}, built_in_definitions()));
+  }
+  const nlohmann::json answer{{"file", file}, {"kind", kind}};
+  fmt::print("{}\n", options.common.json ? answer.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)
+                                         : fmt::format("{} is a valid {} file", file, kind));
+  return 0;
+}
+
 Result<int> describe(const DescribeOptions& options) {
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   if (!options.schema.empty()) {
@@ -46,7 +79,9 @@ Result<int> describe(const DescribeOptions& options) {
   request.overrides = options.overrides;
   request.variant = options.broken ? language::Variant::kBroken : language::Variant::kHealthy;
   const language::Reader reader(vocabulary);
-  const auto plan = CHAMBER_TRY(language::make_plan(request, reader));
+  const auto made = language::make_plan(request, reader);
+  if (!made) return describe_other_file(options, request.file, made.error());
+  const language::Plan& plan = *made;
   if (const std::string remark = language::name_remark(plan); !remark.empty()) {
     std::fputs(fmt::format("{}\n", remark).c_str(), stderr);
   }

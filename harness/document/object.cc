@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/document/suggest/near_words.h"
+
 namespace chamber::document {
 namespace {
 
@@ -183,6 +185,13 @@ std::string case_from_key(const Node& node, const std::string& what, const std::
     if (near.empty()) continue;
     mistakes.add(entry.key_source, fmt::format("{} is not {}; did you mean {}?", quote(entry.key), what, quote(near)));
     return {};
+  }
+  if (!node.entries.empty()) {
+    const Entry& first = node.entries.front();
+    if (const std::string near = suggest_near_words(first.key, names); !near.empty()) {
+      mistakes.add(first.key_source, fmt::format("{} is not {}{}", quote(first.key), what, near));
+      return {};
+    }
   }
   mistakes.add(node.source, fmt::format("{} needs one of the keys {}", what, fmt::join(names, ", ")));
   return {};

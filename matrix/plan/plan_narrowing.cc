@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 
 #include "harness/document/parse.h"
 #include "matrix/plan/plan.h"
@@ -12,6 +13,32 @@ namespace {
 
 // Released versions wrote this prefix too, so it identifies their narrowed results.
 constexpr std::string_view kNotAskedFor = "not asked for: ";
+
+// Whether the ID has all parts of the name, in their order. Reports name a case by some of its parts.
+bool is_name_of_case(const std::string& name, const std::string& id) {
+  const std::string dotted = "." + id + ".";
+  std::size_t at = 0;
+  std::istringstream parts(name);
+  for (std::string part; at != std::string::npos && std::getline(parts, part, '.');) {
+    at = dotted.find("." + part + ".", at);
+    if (at != std::string::npos) at += part.size() + 1;
+  }
+  return at != std::string::npos;
+}
+
+// Empty unless `pattern` names a case.
+std::string advice_for_case_name(const Plan& plan, const std::string& pattern) {
+  const auto named =
+      std::ranges::find_if(plan.cases, [&](const Case& test) { return is_name_of_case(pattern, test.id); });
+  if (pattern.find('.') == std::string::npos || named == plan.cases.end()) return {};
+  std::string options;
+  for (std::size_t axis = 0; axis < plan.axes.size(); ++axis) {
+    const auto differs = [&](const Case& test) { return test.values[axis] != named->values[axis]; };
+    if (axis + 1 == plan.axes.size() || std::ranges::any_of(plan.cases, differs))
+      options += fmt::format(" --only {}={}", plan.axes[axis], named->values[axis]);
+  }
+  return fmt::format("; --only takes the values of axes, so for the case {} write{}", named->id, options);
+}
 
 }  // namespace
 
@@ -30,6 +57,7 @@ Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::
     }
     const auto place = static_cast<std::size_t>(axis - plan.axes.begin());
     const std::size_t before = plan.cases.size();
+    const std::string advice = patterns.empty() ? "" : advice_for_case_name(plan, patterns.front());
     std::set<std::string> others;
     std::vector<SkippedCase> required;
     std::erase_if(plan.cases, [&](const Case& test) {
@@ -44,9 +72,11 @@ Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::
       return !fits;
     });
     if (plan.cases.empty()) {
-      return fail(ErrorKind::kInput, "no case of {} has a {} that matches {}{}", plan.matrix, name,
-                  fmt::join(patterns, ", "),
-                  document::did_you_mean(patterns.front(), std::vector<std::string>(others.begin(), others.end())));
+      return fail(
+          ErrorKind::kInput, "no case of {} has a {} that matches {}{}", plan.matrix, name, fmt::join(patterns, ", "),
+          !advice.empty()
+              ? advice
+              : document::did_you_mean(patterns.front(), std::vector<std::string>(others.begin(), others.end())));
     }
     if (before == plan.cases.size()) continue;
     plan.left_out.push_back({.because = fmt::format("{}{} {}", kNotAskedFor, name, fmt::join(patterns, ", ")),

@@ -467,6 +467,10 @@ TEST_F(MatrixPlan, CanBeNarrowedAndRepeated) {
   EXPECT_THAT(ids(made), ElementsAre("production.minimal.local.complete.vault-killed",
                                      "production.minimal.local.complete.vault-killed.2",
                                      "production.minimal.local.complete.vault-killed.3"));
+  Plan same = made;
+  EXPECT_THAT(
+      keep_only(same, {{"scenario", {"minimal.vault-killed"}}}).error().message(),
+      HasSubstr("case production.minimal.local.complete.vault-killed write --only scenario=failover/vault-killed"));
   EXPECT_THAT(keep_only(made, {{"scenario", {"vault-kiled"}}}).error().message(),
               HasSubstr("matches vault-kiled; known: failover/vault-killed"));
   EXPECT_THAT(keep_only(made, {{"cenario", {"x"}}}).error().message(), HasSubstr("did you mean \"scenario\""));

@@ -47,10 +47,16 @@ std::string plan_table(const Plan& plan) {
                        test.estimate.memory_mib, remarks);
     if (!test.cannot) all_s += test.estimate.seconds;
   }
+  const char* const plural = plan.cases.size() == 1 ? "" : "s";
+  if (plan.is_measurement) {
+    out += fmt::format("\n{} run{}, about {} one after the other\n", plan.cases.size(), plural, time_text(all_s));
+    return out + omissions_text(plan);
+  }
   out += fmt::format(
-      "\n{} cases of {} combinations, about {} one after the other; {} of {} possible pairs of values "
+      "\n{} case{} of {} combination{}, about {} one after the other; {} of {} possible pairs of values "
       "are covered ({} pairs in all)\n",
-      plan.cases.size(), plan.combinations, time_text(all_s), plan.pairs.covered, plan.pairs.possible, plan.pairs.all);
+      plan.cases.size(), plural, plan.combinations, plan.combinations == 1 ? "" : "s", time_text(all_s),
+      plan.pairs.covered, plan.pairs.possible, plan.pairs.all);
   return out + omissions_text(plan);
 }
 

@@ -52,6 +52,60 @@ Shape<std::int64_t> nodes_shape(const ComponentSpec& spec) {
   return {"a number of nodes", schema, read, [](std::int64_t count) { return Json(count); }};
 }
 
+// A setting that holds a server's own configuration.
+struct MapSetting {
+  std::string name;
+  Shape<ParameterValue> shape;
+};
+
+// Whether the component's rule accepts `written` in this map. A map that accepts any key knows none.
+bool map_knows_key(const ComponentSpec& spec, const ComponentEntry& entry, const MapSetting& map,
+                   const document::Entry& written) {
+  const auto accepts = [&](const std::string& key) {
+    Node node = Node::map(written.key_source);
+    node.entries.push_back({key, written.key_source, written.value});
+    Mistakes of_value;
+    const std::optional<ParameterValue> value = map.shape.read(node, of_value);
+    if (!value) return false;
+    ResolvedComponent component{.name = spec.name,
+                                .nodes = entry.nodes.value_or(Located<std::int64_t>{spec.production, {}}),
+                                .tolerates = {0, {}},
+                                .engine = entry.engine.value_or(Located<std::string>{
+                                    spec.engines.empty() ? spec.name : spec.engines.front().name, {}}),
+                                .version = {std::string(kDefaultVersion), {}},
+                                .settings = defaults_of(spec.settings),
+                                .declaration = spec.declaration};
+    for (const auto& [name, setting] : entry.settings.all()) component.settings.set(name, setting);
+    component.settings.set(map.name, {*value, written.key_source});
+    return spec.rule(component).empty();
+  };
+  return spec.rule && accepts(written.key) && !accepts("no_such_key");
+}
+
+// Reports the keys of a server's own configuration that are written among the component's settings, and returns the
+// rest. A similar setting would be the wrong advice for them: synchronous_mode is not synchronous_commit.
+Node without_server_keys(Node node, const ComponentSpec& spec, const Shape<ComponentEntry>& shape,
+                         const std::vector<MapSetting>& maps, Mistakes& mistakes) {
+  const auto is_unknown = [&shape](const document::Entry& one) {
+    return !shape.schema().at("properties").contains(one.key);
+  };
+  Node known = node;
+  std::erase_if(known.entries, is_unknown);
+  Mistakes reported_later;
+  const std::optional<ComponentEntry> entry = shape.read(known, reported_later);
+  if (!entry) return node;
+  std::erase_if(node.entries, [&](const document::Entry& one) {
+    if (!is_unknown(one)) return false;
+    const auto map = std::ranges::find_if(
+        maps, [&](const MapSetting& setting) { return map_knows_key(spec, *entry, setting, one); });
+    if (map == maps.end()) return false;
+    mistakes.add(one.key_source, fmt::format("unknown key {} in {}; it belongs at {}.{}", document::quote(one.key),
+                                             shape.what(), map->name, one.key));
+    return true;
+  });
+  return node;
+}
+
 Shape<ComponentEntry> component_shape(const ComponentSpec& spec, const Vocabulary& vocabulary) {
   const Shape<std::int64_t> nodes = nodes_shape(spec);
   const Shape<ComponentEntry> brief = document::mapped<ComponentEntry, Located<std::int64_t>>(
@@ -71,11 +125,23 @@ Shape<ComponentEntry> component_shape(const ComponentSpec& spec, const Vocabular
                 "The server that implements the component.")
       .optional("version", &ComponentEntry::version, document::version_text(), "The server's version.");
   add_parameters(full, &ComponentEntry::settings, spec.settings, vocabulary);
-  const Shape<ComponentEntry> either = document::short_or_full(brief, full.shape());
+  const Shape<ComponentEntry> as_map = full.shape();
+  const Shape<ComponentEntry> either = document::short_or_full(brief, as_map);
   Json schema = either.schema();
   schema["description"] = spec.doc;
-  const auto read = [either](const Node& node, Mistakes& mistakes) {
-    std::optional<ComponentEntry> entry = either.read(node, mistakes);
+  std::vector<MapSetting> maps;
+  for (const ParameterSpec& setting : spec.settings) {
+    if (setting.type == document::ParameterType::kMap)
+      maps.push_back({setting.name, parameter_shape(setting, vocabulary)});
+  }
+  const auto read = [either, as_map, spec, maps](const Node& node, Mistakes& mistakes) {
+    Mistakes first;
+    std::optional<ComponentEntry> entry = either.read(node, first);
+    if (!entry || first.count() > 0) {
+      const Node rest = without_server_keys(node, spec, as_map, maps, mistakes);
+      entry = either.read(rest, mistakes);
+      if (rest.entries.size() < node.entries.size()) entry.reset();
+    }
     if (entry) entry->source = node.source;
     return entry;
   };

@@ -84,6 +84,23 @@ bool is_supported(const servers::Catalogue& known, const std::string& server, co
   return entry->version.allows(*first) || entry->version.allows(*last) || (pinned && pinned->is_of(*first));
 }
 
+// A supported range may have no upper end, so the major version must also be the pinned or the current one.
+bool is_plausible_version(const servers::Catalogue& known, const std::string& server, const std::string& version) {
+  const auto major_of = [](const std::string& text) { return text.substr(0, text.find('.')); };
+  const auto entry = known.find(server);
+  return entry && is_supported(known, server, version) &&
+         (major_of(version) == major_of(entry->pinned) ||
+          major_of(version) == major_of(standard_vocabulary().current_version(server).value_or("")));
+}
+
+// `server` is one of ComponentSpec::version_settings. An operator replaces the others.
+bool runs_server(const ComponentSpec& spec, const ResolvedComponent& component, const std::string& server) {
+  if (!spec.operator_choice) return true;
+  const auto* const chosen = component.settings.find(spec.operator_choice->setting);
+  const bool has_operator = chosen != nullptr && to_text(**chosen) == spec.operator_choice->value;
+  return has_operator == (server == spec.operator_choice->value);
+}
+
 }  // namespace
 
 Result<void> require_supported_versions(const Plan& plan) {
@@ -99,16 +116,15 @@ Result<void> require_supported_versions(const Plan& plan) {
     }
     for (const auto& [server, version] : versions) {
       if (version.source.is_default() || is_supported(known, server, *version)) continue;
-      std::string advice = "write such a version";
+      const servers::Entry entry = CHAMBER_TRY(known.find(server));
+      std::string advice = fmt::format("write a version in that range, such as {}", entry.pinned);
       for (const std::string& other : spec->version_settings) {
-        if (version.source == component.version.source && !versions.contains(other) &&
-            is_supported(known, other, *version)) {
+        if (version.source == component.version.source && runs_server(*spec, component, other) &&
+            is_plausible_version(known, other, *version))
           advice = fmt::format("for the version of {0}, write `{0}: {1}`", other, *version);
-          break;
-        }
       }
       return fail(ErrorKind::kInput, "{}: chamber runs {} {}, and not {}; {}", version.source.text(), server,
-                  CHAMBER_TRY(known.find(server)).version.text(), *version, advice);
+                  entry.version.text(), *version, advice);
     }
   }
   return {};
@@ -140,9 +156,10 @@ std::string why_nowhere(const Plan& plan) {
 
 Result<std::vector<std::string>> scenario_warnings(const PlanRequest& request, const Reader& reader, const Plan& plan) {
   std::vector<std::string> warnings;
+  const bool faults_grew = plan.stretch && plan.stretch->factor > 1;
   for (const FaultEntry& fault : plan.faults) {
-    // Plan::stretch has a note of its own, and a broken variant may be meant not to fail over.
-    if (!plan.stretch && !plan.is_broken) warnings.push_back(short_fault_warning(fault, plan));
+    // A broken variant may be meant not to fail over.
+    if (!faults_grew && !plan.is_broken) warnings.push_back(short_fault_warning(fault, plan));
     for (const Located<Trigger>& trigger : triggers_of(fault))
       warnings.push_back(CHAMBER_TRY(trigger_warning(trigger, plan)));
   }

@@ -27,6 +27,8 @@ constexpr const char* kExplainOverview = R"(chamber explain WORD says what a wor
   keys of any file          chamber explain rebuild_within
   gate rules                chamber explain no_regression
   error classes             chamber explain connection lost
+  matrices                  chamber explain full-stack
+  terms of the glossary     chamber explain substrate
   exit codes                chamber explain 4
   case IDs                  chamber explain production.complete.kind.complete.steady-state
 `chamber list` prints all words of one kind.
@@ -62,11 +64,9 @@ Result<int> print_explanations(const CommonOptions& common, const std::string& w
   return 0;
 }
 
-}  // namespace
-
-Result<Explanations> explanations_of(const std::string& word) {
+// `known` gets the names of all keys.
+Result<Explanations> definitions_of_word(const std::string& word, std::vector<std::string>& known) {
   Explanations all = explain_name(word);
-  std::vector<std::string> known;
   for (Explanation& key : CHAMBER_TRY(explain_keys(word, known))) {
     const auto says_the_same = [&](const Explanation& other) { return other.lines.front() == key.lines.front(); };
     if (std::ranges::none_of(all, says_the_same)) all.push_back(std::move(key));
@@ -76,8 +76,21 @@ Result<Explanations> explanations_of(const std::string& word) {
   if (all.empty()) all = explain_name(spaced);
   if (const CheckName check(word); all.empty() && !check.kind->name.empty())
     all = explain_name(std::string(check.kind->name));
+  if (all.empty()) all = explain_engine(word);
   if (all.empty()) all = CHAMBER_TRY(explain_matrix_word(word));
   if (all.empty()) all = CHAMBER_TRY(explain_case_id(word));
+  return all;
+}
+
+}  // namespace
+
+Result<Explanations> explanations_of(const std::string& word) {
+  std::vector<std::string> known;
+  Explanations defined = CHAMBER_TRY(definitions_of_word(word, known));
+  if (const std::string lower = lower_case_word(word); defined.empty() && lower != word)
+    defined = CHAMBER_TRY(definitions_of_word(lower, known));
+  Explanations all = explain_term(word);
+  std::ranges::move(defined, std::back_inserter(all));
   if (!all.empty()) return all;
   std::ranges::move(explained_words(), std::back_inserter(known));
   const std::string near = document::suggest_near_words(word, known);

@@ -3,10 +3,14 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <optional>
 #include <set>
 
+#include "harness/base/home.h"
 #include "harness/cli/explain/explanation.h"
 #include "harness/cli/explain/schemas.h"
+#include "harness/document/parse.h"
 #include "harness/document/shape.h"
 
 namespace chamber {
@@ -19,7 +23,10 @@ struct SchemaKey {
 
   [[nodiscard]] std::string name() const { return path.substr(path.rfind('.') + 1); }
   [[nodiscard]] std::string doc() const {
-    return schema->contains("const") ? "The kind of this entry." : schema->value("description", "");
+    if (schema->contains("const")) return "The kind of this entry.";
+    const bool is_bare_list =
+        !schema->contains("description") && schema->contains("items") && schema->at("items").is_object();
+    return (is_bare_list ? schema->at("items") : *schema).value("description", "");
   }
 };
 
@@ -114,8 +121,93 @@ std::string first_few(const std::set<std::string>& names) {
                      names.size() - kShown);
 }
 
+// On one line. A list of maps has only its first entry.
+std::string flow_text(const document::Node& node) {
+  using Kind = document::Node::Kind;
+  if (node.kind == Kind::kScalar) {
+    const bool is_plain = !node.quoted && node.text.find_first_of(",[]{}#:\n") == std::string::npos;
+    return is_plain ? node.text
+                    : document::Json(node.text).dump(-1, ' ', false, document::Json::error_handler_t::replace);
+  }
+  std::vector<std::string> parts;
+  for (const document::Entry& entry : node.entries) parts.push_back(entry.key + ": " + flow_text(entry.value));
+  for (const document::Node& item : node.items) {
+    if (parts.empty() || item.kind != Kind::kMap) parts.push_back(flow_text(item));
+  }
+  return node.kind == Kind::kList ? fmt::format("[{}]", fmt::join(parts, ", "))
+                                  : fmt::format("{{{}}}", fmt::join(parts, ", "));
+}
+
+// The values that the built-in files of one kind have, by the key's whole path. It reads them when first asked.
+class KeyExamples {
+ public:
+  KeyExamples(const KeyFile& file, const document::Json& schema) : file_(file), schema_(schema) {}
+
+  // Empty if no file has one of these keys.
+  [[nodiscard]] std::string shortest(const std::vector<const SchemaKey*>& keys) {
+    if (!roots_) roots_ = read_files();
+    std::string best;
+    for (const auto& [path, root] : *roots_) {
+      for (const SchemaKey* const key : keys) {
+        std::vector<const document::Node*> values;
+        find(root, "." + key->path, key->owner, key->owner.empty(), values);
+        for (const document::Node* const value : values) {
+          std::string text = fmt::format("{}: {}  # from {}", key->name(), flow_text(*value), path.stem().string());
+          if (best.empty() || text.size() < best.size()) best = std::move(text);
+        }
+      }
+    }
+    return best;
+  }
+
+ private:
+  using Roots = std::map<std::filesystem::path, document::Node>;
+
+  [[nodiscard]] Roots read_files() const {
+    Roots roots;
+    if (*file_.examples == '\0') return roots;
+    std::error_code missing;  // an installation without examples still explains
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(home_folder() / file_.examples, missing)) {
+      if (entry.path().extension() != ".yaml") continue;
+      const auto text = document::read_text(entry.path());
+      document::Mistakes mistakes;
+      auto root = text ? document::parse(*text, entry.path().string(), mistakes) : std::nullopt;
+      // The directory has other kinds of files, too.
+      const auto is_known = [this](const document::Entry& one) { return schema_.at("properties").contains(one.key); };
+      if (root && std::ranges::all_of(root->entries, is_known)) roots.emplace(entry.path(), *std::move(root));
+    }
+    return roots;
+  }
+
+  // `path` is the rest of a key's path, such as "[].for". A value counts only inside a list entry of the kind `owner`.
+  static void find(const document::Node& node, std::string_view path, const std::string& owner, bool is_owned,
+                   std::vector<const document::Node*>& values) {
+    if (path.empty()) {
+      const bool has_value = !node.text.empty() || !node.items.empty() || !node.entries.empty();
+      if (is_owned && has_value) values.push_back(&node);
+    } else if (path.starts_with("[]")) {
+      const auto names_owner = [&owner](const document::Entry& one) {
+        return one.key == owner || one.value.text == owner;
+      };
+      for (const document::Node& item : node.items)
+        find(item, path.substr(2), owner, is_owned || std::ranges::any_of(item.entries, names_owner), values);
+    } else {
+      const std::size_t end = std::min(path.size(), path.find_first_of(".[", 1));
+      const std::string_view key = path.substr(1, end - 1);
+      for (const document::Entry& entry : node.entries) {
+        if (key == "NAME" || key == entry.key) find(entry.value, path.substr(end), owner, is_owned, values);
+      }
+    }
+  }
+
+  const KeyFile& file_;
+  const document::Json& schema_;
+  std::optional<Roots> roots_;
+};
+
 // `same` are keys with one name and one description.
-Explanation explain_same_keys(const std::vector<const SchemaKey*>& same, const SchemaKeys& keys, const KeyFile& file) {
+Explanation explain_same_keys(const std::vector<const SchemaKey*>& same, const SchemaKeys& keys, const KeyFile& file,
+                              KeyExamples& examples) {
   constexpr std::size_t kMostChoices = 12;
   const SchemaKey& first = *same.front();
   const document::Json& schema = *first.schema;
@@ -142,8 +234,8 @@ Explanation explain_same_keys(const std::vector<const SchemaKey*>& same, const S
     one.example = fmt::format("--set {}={}", first.path, is_telling ? value : "VALUE");
   } else if (is_telling) {
     one.example = fmt::format("{}: {}", first.name(), value);
-  } else if (*file.examples != '\0') {
-    one.example = built_in_example(file.examples, first.name() + ":");
+  } else {
+    one.example = examples.shortest(same);
   }
   if (one.example.empty() && schema.contains("examples"))
     one.example = fmt::format("{}: {}", first.name(), yaml_value_text(schema.at("examples").front()));
@@ -166,7 +258,8 @@ Result<Explanations> explain_keys(const std::string& word, std::vector<std::stri
       auto group = std::ranges::find_if(groups, [&](const auto& same) { return same.front()->doc() == key.doc(); });
       (group == groups.end() ? groups.emplace_back() : *group).push_back(&key);
     }
-    for (const auto& same : groups) all.push_back(explain_same_keys(same, keys, file));
+    KeyExamples examples(file, schema);
+    for (const auto& same : groups) all.push_back(explain_same_keys(same, keys, file, examples));
   }
   return all;
 }

@@ -6,6 +6,7 @@
 #include "harness/check/kinds.h"
 #include "harness/cli/explain/explain_command.h"
 #include "harness/cli/explain/schemas.h"
+#include "harness/document/parse.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/words/words.h"
 
@@ -44,14 +45,47 @@ TEST(Explain, KnowsEachKindOfWord) {
            {"postgres-primary-killed.ttl-30s.2", "varied value"},
            {"staging.steady-state", "environment: "},
            {"kind.complete.steady-state", "phase: "},
+           {"local.current.1-19.complete.steady-state", "version: The current"},
            {"production", "environment: [production]"},
-           {"setup", "\n  - run: "},
+           {"setup", "setup: [{run: "},
+           {"rules", "rules: [{rule: required_cells}]"},
+           {"checks", "checks: [{"},
+           {"waivers", "key of a gate: waivers"},
+           {"RTO", "term RPO, RTO"},
+           {"shard", "term shard"},
+           {"TTL", "setting stack.postgres.ttl"},
+           {"Kill", "do: kill"},
+           {"MinIO", "engine minio"},
+           {"SlowDownWrite", "error class SlowDownWrite"},
+           {"Nonsense", "there is no word"},
+           {"full-stack", "chamber matrix plan full-stack"},
+           {"development.complete.bring-up", "or phase: "},
+           {"producton.complete.kind.complete.steady-state", "did you mean \"production\"?"},
+           {"steady-state.yaml", "\"yaml\" is not a part of a case ID"},
            {"run", "do: run, command: "},
            {"command", "{command: psql"},
            {"steps succeeded", "automatic check steps succeeded"},
            {"rebuild_withn", "did you mean \"rebuild_within\"?"},
            {"..", "there is no word"}}) {
     EXPECT_THAT(explained(word), testing::HasSubstr(text)) << word;
+  }
+}
+
+TEST(Explain, ShowsOnlyWhatFitsThePosition) {
+  EXPECT_THAT(explained("production.complete.kind.complete.steady-state"),
+              testing::Not(testing::HasSubstr(" or phase")));
+  EXPECT_THAT(explained("complete.complete.steady-state"), testing::Not(testing::HasSubstr(" or phase")));
+  EXPECT_THAT(explained("waivers.cells"), testing::Not(testing::HasSubstr("rule: availability")));
+}
+
+TEST(Explain, RecognisesTheKindOfAFile) {
+  for (const auto& [text, kind] : std::map<std::string, std::string>{{"{name: a, about: b, rules: []}", "gate"},
+                                                                     {"{name: a, about: b, axes: {}}", "matrix"},
+                                                                     {"{about: b, run: c, port: 1}", "service"},
+                                                                     {"{about: b, stack: {}, rules: []}", "scenario"},
+                                                                     {"{nonsense: 1}", "scenario"}}) {
+    document::Mistakes mistakes;
+    EXPECT_EQ(schema_of_file(document::parse(text, "a.yaml", mistakes).value()).value(), kind) << text;
   }
 }
 

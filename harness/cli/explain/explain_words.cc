@@ -61,6 +61,18 @@ std::string vocabulary_example(const std::string& kind, const std::string& name)
   return fmt::format("{{at: 5s, do: kill, target: {}, for: 10s}}", name);
 }
 
+// Any word with a capital may be an S3 error code, so only those that a fault commonly causes are explained as one.
+bool is_known_s3_code(const std::string& word) {
+  constexpr auto kCodes = std::to_array<std::string_view>(
+      {"AccessDenied",   "BadDigest",          "EntityTooLarge",        "EntityTooSmall",     "ExpiredToken",
+       "IncompleteBody", "InternalError",      "InvalidAccessKeyId",    "InvalidArgument",    "InvalidPart",
+       "InvalidRange",   "InvalidRequest",     "MethodNotAllowed",      "NoSuchBucket",       "NoSuchKey",
+       "NoSuchUpload",   "NoSuchVersion",      "OperationAborted",      "PreconditionFailed", "RequestTimeTooSkewed",
+       "RequestTimeout", "ServiceUnavailable", "SignatureDoesNotMatch", "SlowDown",           "SlowDownRead",
+       "SlowDownWrite",  "TooManyRequests"});
+  return word.starts_with("XMinio") || std::ranges::count(kCodes, word) > 0;
+}
+
 void add_check_advice(const CheckKind& kind, Explanation& check) {
   if (!kind.cause.empty()) check.lines.push_back(fmt::format("usual cause of a failure: {}", kind.cause));
   if (!kind.next.empty()) check.lines.push_back(fmt::format("after a failure: {}", kind.next));
@@ -116,6 +128,43 @@ Explanations explain_vocabulary(const std::string& word) {
   return all;
 }
 
+std::string lower_case_word(std::string word) {
+  for (char& character : word) character = static_cast<char>(std::tolower(static_cast<unsigned char>(character)));
+  return word;
+}
+
+Explanations explain_term(const std::string& word) {
+  const std::string wanted = lower_case_word(word);
+  std::ifstream page(home_folder() / "TESTING-FRAMEWORK.md");
+  bool is_glossary = false;
+  for (std::string line; std::getline(page, line);) {
+    if (line.starts_with('#')) is_glossary = line == "## Glossary";
+    // "| RPO, RTO | The acceptable data loss and downtime. |"
+    const std::size_t bar = line.find(" | ");
+    if (!is_glossary || !line.ends_with(" |") || bar == std::string::npos || line.starts_with("| Term |")) continue;
+    const std::string terms = line.substr(2, bar - 2);
+    for (const std::string& term : language::comma_separated(lower_case_word(terms))) {
+      if (wanted == term || wanted == term + "s")
+        return {{"term", terms, {line.substr(bar + 3, line.size() - bar - 5)}}};
+    }
+  }
+  return {};
+}
+
+Explanations explain_engine(const std::string& word) {
+  Explanations all;
+  for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
+    for (const document::Named& engine : component.engines) {
+      if (engine.name != word) continue;
+      all.push_back({"engine",
+                     word,
+                     {engine.doc, fmt::format("`chamber explain {}` describes its component.", component.name)},
+                     fmt::format("--set stack.{}.engine={}", component.name, word)});
+    }
+  }
+  return all;
+}
+
 Explanations explain_automatic_check(const std::string& word) {
   const auto checks = language::automatic_checks();
   const auto found = std::ranges::find(checks, word, &language::AutomaticCheck::name);
@@ -133,6 +182,7 @@ Explanations explain_automatic_check(const std::string& word) {
 Explanations explain_error_class(const std::string& word) {
   const language::ErrorClassMeaning* const meaning = language::meaning_of_error_class(word);
   if (meaning == nullptr) return {};
+  if (meaning->name == language::kAnyS3Code && word != meaning->name && !is_known_s3_code(word)) return {};
   std::vector<std::string> workloads;
   for (const language::WorkloadSpec& workload : language::standard_vocabulary().workloads) {
     if (language::is_error_class(workload, word) || std::ranges::count(workload.errors, word) > 0)

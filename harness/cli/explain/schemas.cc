@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 
 #include "fixtures/kubernetes/platform_file.h"
@@ -63,6 +64,20 @@ Result<std::string> schema_text(const std::string& name) {
     if (schema.name == name) return schema.text();
   }
   return fail(ErrorKind::kInput, "there is no schema '{}'; use one of {}", name, fmt::join(schema_names(), ", "));
+}
+
+Result<std::string> schema_of_file(const document::Node& root) {
+  std::string best;
+  std::ptrdiff_t most = -1;
+  for (const char* const name : {"scenario", "gate", "matrix", "environments", "platform", "attach", "service"}) {
+    const auto keys = document::Json::parse(CHAMBER_TRY(schema_text(name))).at("properties");
+    const std::ptrdiff_t known =
+        std::ranges::count_if(root.entries, [&keys](const document::Entry& entry) { return keys.contains(entry.key); });
+    if (known <= most) continue;
+    most = known;
+    best = name;
+  }
+  return best;
 }
 
 }  // namespace chamber

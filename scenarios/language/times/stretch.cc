@@ -125,7 +125,9 @@ Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary&
     stretch.factor = slowest.factor;
     stretch.why = slowest.why + (has_own_limit ? "; your own limits stay as written" : "");
   } else if (stretch.factor <= 1) {
-    stretch.why = slowest.why + ", but without `roles_changed` your own limits may include the length of a fault";
+    stretch.why = slowest.why +
+                  ", but without `roles_changed` your own limits may include the length of a fault. A fault may "
+                  "therefore end before a failover";
   }
   plan.stretch = std::move(stretch);
   return plan;
@@ -160,7 +162,9 @@ Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& 
     if (const std::string why = why_times_stay(plan, spec, settings); why.empty()) {
       slower.push_back({spec.name, factor, real.about});
     } else {
-      plan.stretch = Stretch{1, fmt::format("{}, but {}", real.about, why)};
+      plan.stretch = Stretch{
+          1, fmt::format("{}. Now {}, so a fault that must cause a failover needs a `for` of at least {}", why,
+                         real.about, document::to_text(Duration(std::chrono::ceil<std::chrono::seconds>(real.whole))))};
     }
   }
   return stretched(std::move(plan), std::move(slower), vocabulary);
@@ -170,8 +174,7 @@ std::string stretch_note(const Plan& plan) {
   if (!plan.stretch) return "";
   if (plan.stretch->factor > 1)
     return fmt::format("The scenario's times are {:.1f} times as long: {}.", plan.stretch->factor, plan.stretch->why);
-  return fmt::format("The scenario's times are not stretched, so a fault may end before a failover: {}.",
-                     plan.stretch->why);
+  return fmt::format("The scenario's times are not stretched: {}.", plan.stretch->why);
 }
 
 std::string scaled_limits_note(const Plan& plan) {
