@@ -117,7 +117,7 @@ Result<void> require_supported_versions(const Plan& plan) {
     for (const auto& [server, version] : versions) {
       if (version.source.is_default() || is_supported(known, server, *version)) continue;
       const servers::Entry entry = CHAMBER_TRY(known.find(server));
-      std::string advice = fmt::format("write a version in that range, such as {}", entry.pinned);
+      std::string advice = "write a version in that range";
       for (const std::string& other : spec->version_settings) {
         if (version.source == component.version.source && runs_server(*spec, component, other) &&
             is_plausible_version(known, other, *version))
