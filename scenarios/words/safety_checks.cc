@@ -168,10 +168,8 @@ Checks audit_complete(const CheckRequest& request) {
   return one<AuditCompleteOptions>(request.name(), check_audit_complete, {.workload = request.subject()});
 }
 
-}  // namespace
-
-std::vector<CheckWord> safety_checks() {
-  const ParameterSpec level = {
+ParameterSpec isolation_level_parameter() {
+  return {
       .name = "level",
       .type = ParameterType::kChoice,
       .doc = "The isolation level. Each level also forbids what the earlier ones forbid.",
@@ -181,6 +179,12 @@ std::vector<CheckWord> safety_checks() {
                   {"repeatable_read", "Snapshot isolation, as in PostgreSQL: no read skew (G-single), no lost update."},
                   {"serializable", "No write skew either (G2): some serial order explains the history."},
                   {"strict_serializable", "That serial order respects real time."}}};
+}
+
+}  // namespace
+
+std::vector<CheckWord> safety_checks() {
+  const ParameterSpec level = isolation_level_parameter();
   const ParameterSpec oldest = {
       .name = "at_most",
       .type = ParameterType::kBudget,
