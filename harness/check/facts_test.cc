@@ -298,6 +298,7 @@ HistoryBuilder kills_with_unproven(int all, int unproven) {
     builder.event(10 * i, EventKind::kFaultStart, "kill vault-0");
     builder.event(10 * i + 1, i >= all - unproven ? EventKind::kFaultNotProved : EventKind::kFaultProved,
                   "kill vault-0");
+    builder.event(10 * i + 2, EventKind::kFaultUndo, "kill vault-0");
     builder.event(10 * i + 2, EventKind::kFaultEnd, "kill vault-0");
   }
   return builder;
@@ -317,11 +318,27 @@ TEST(RandomFaultsProved, NeedsNineteenOfTwenty) {
   EXPECT_EQ(check_faults_proved(kills_with_unproven(100, 1).history()).judgement, Judgement::kInconclusive);
 }
 
+TEST(RandomFaultsProved, ExcusesNoErrorOfChamberAndNoFailedUndo) {
+  HistoryBuilder builder = kills_with_unproven(60, 0);
+  builder.event(1000, EventKind::kFaultStart, "kill vault-1");
+  builder.event(1001, EventKind::kFaultNotProved, "kill vault-1", "it has other bytes than on the disk");
+  builder.event(1002, EventKind::kFaultEnd, "kill vault-1");
+  EXPECT_EQ(check_random_faults_proved(builder.history()).judgement, Judgement::kInconclusive);
+  builder.event(1000, EventKind::kNote, std::string(kPreventedByServers), "kill vault-1");
+  EXPECT_EQ(check_random_faults_proved(builder.history()).judgement, Judgement::kPass);
+  builder.event(2000, EventKind::kFaultStart, "kill vault-2");
+  builder.event(2001, EventKind::kFaultUndo, "kill vault-2");
+  builder.event(2002, EventKind::kFaultNotProved, "kill vault-2", "timed out");
+  builder.event(2002, EventKind::kFaultEnd, "kill vault-2", std::string(kNotUndone) + "timed out");
+  EXPECT_EQ(check_random_faults_proved(builder.history()).judgement, Judgement::kInconclusive);
+}
+
 TEST(RandomFaultsProved, NeedsOneOfEachKindThatWasNotWithdrawn) {
   HistoryBuilder builder = kills_with_unproven(60, 0);
   builder.event(1000, EventKind::kFaultStart, "pause vault-1");
   builder.event(1001, EventKind::kFaultProved, "pause vault-1");
   builder.event(1002, EventKind::kFaultNotProved, "pause vault-1", "it ended early");
+  builder.event(1003, EventKind::kFaultUndo, "pause vault-1");
   builder.event(1003, EventKind::kFaultEnd, "pause vault-1");
   const CheckResult without = check_random_faults_proved(builder.history());
   EXPECT_EQ(without.judgement, Judgement::kInconclusive);

@@ -50,6 +50,17 @@ bool has_enough_proofs(std::uint64_t proven, std::uint64_t faults) {
   return 100 * proven >= kLeastProvenPercent * faults;
 }
 
+namespace {
+
+bool went_wrong_in_chamber(const FaultRecord& fault, const History& history) {
+  if (fault.end == nullptr || fault.end->detail.starts_with(kNotUndone)) return true;
+  return fault.undo == nullptr && std::ranges::none_of(history.events, [&](const Event& note) {
+           return note.subject == kPreventedByServers && note.at == fault.from && note.detail == fault.what;
+         });
+}
+
+}  // namespace
+
 CheckResult check_random_faults_proved(const History& history) {
   CheckResult result = check_faults_proved(history);
   if (result.undecided != Undecided::kFaultNotProven) return result;
@@ -59,9 +70,11 @@ CheckResult check_random_faults_proved(const History& history) {
   // The evidence has a line for each fault. Among hundreds, the few without a proof come first.
   std::vector<std::string> of_proven;
   std::vector<std::string> of_others;
+  std::string unexcused;
   for (std::size_t i = 0; i < faults.size(); ++i) {
     const bool is_proven = faults[i].proof != nullptr && faults[i].disproof == nullptr;
     if (is_proven) never_proven.erase(faults[i].kind);
+    if (!is_proven && unexcused.empty() && went_wrong_in_chamber(faults[i], history)) unexcused = result.evidence[i];
     (is_proven ? of_proven : of_others).push_back(std::move(result.evidence[i]));
   }
   result.evidence = std::move(of_others);
@@ -69,6 +82,8 @@ CheckResult check_random_faults_proved(const History& history) {
   result.summary += fmt::format("; a random schedule needs {} % and one of each kind", kLeastProvenPercent);
   if (!never_proven.empty()) {
     result.summary += fmt::format(", but no {} is proven", fmt::join(never_proven, " or "));
+  } else if (!unexcused.empty()) {
+    result.summary += ", but one could not be injected or undone: " + unexcused;
   } else if (has_enough_proofs(of_proven.size(), faults.size())) {
     result.judgement = Judgement::kPass;
     result.undecided = Undecided::kOther;

@@ -18,11 +18,16 @@ namespace chamber {
 
 // Whether so many proven faults are enough for a schedule that was chosen at random.
 [[nodiscard]] bool has_enough_proofs(std::uint64_t proven, std::uint64_t faults);
-// The same check for such a schedule: it needs enough proofs, and one of each kind of fault.
+// The same check for such a schedule: it needs enough proofs, and one of each kind of fault. It excuses no fault that
+// was not undone, or that chamber itself failed to inject.
 [[nodiscard]] CheckResult check_random_faults_proved(const History& history);
 
 // The detail of a fault's end when the nodes that it stopped do their work again. Otherwise see NotRecoveredNote.
 inline constexpr std::string_view kUndone = "undone";
+// How that detail begins when the undo failed.
+inline constexpr std::string_view kNotUndone = "not undone: ";
+// The subject of a note at the start of a fault that was not injected because of the servers. Its detail is the fault.
+inline constexpr std::string_view kPreventedByServers = "the servers prevented";
 
 // Every promise that faults and actions of this kind ("vault.rekey") looked at was held; one that was seen broken
 // fails, none at all is inconclusive.

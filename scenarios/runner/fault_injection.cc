@@ -71,6 +71,7 @@ void FaultInjection::record(EventKind kind, const std::string& detail, Instant a
 void FaultInjection::not_done(const Error& why, Instant started, bool may_be_done) {
   if (language::is_step(entry_)) subject_ = fmt::format("{} {}", language::kStep, language::step_name(entry_));
   const std::string text = NotProvenNote{why.message(), may_be_done}.text();
+  if (is_of_servers(why)) context_.recorder.event(EventKind::kNote, kPreventedByServers, subject_, started);
   record(EventKind::kFaultStart, "", started);
   record(EventKind::kFaultNotProved, text);
   tell(may_be_done ? text : "not done: " + text);
@@ -207,7 +208,7 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
       (undone.error().kind() == ErrorKind::kInput || (is_of_servers(undone.error()) && request_.guard == nullptr))) {
     record(EventKind::kFaultNotProved, undone.error().message());
     outcome.proof.clear();
-    undone = "not undone: " + undone.error().message();
+    undone = std::string(kNotUndone) + undone.error().message();
   }
   record(EventKind::kFaultEnd, undone ? *undone : undone.error().message());
   context_.show(subject_, false);

@@ -37,13 +37,30 @@ SampleRuns counted_sample_runs(const History& history, std::span<const ResourceS
 }
 
 // A node that spins can use only the CPU that other programs leave.
-bool is_mostly_starved(const History& history, const SampleRuns& runs, std::uint64_t samples) {
+bool could_hide_a_spin(const History& history, const SampleRuns& runs) {
   const std::vector<Window> starved = starved_windows(history, "cell");
-  std::uint64_t count = 0;
+  Duration whole{};
+  Duration lacking{};
   for (const auto& run : runs) {
-    for (const ResourceSample& sample : run) count += has_middle_in(sample, starved) ? 1 : 0;
+    for (const ResourceSample& sample : run) {
+      whole += sample.to - sample.from;
+      if (has_middle_in(sample, starved)) lacking += sample.to - sample.from;
+    }
   }
-  return 2 * count > samples;
+  return lacking >= kRateAveragedOver || 2 * lacking > whole;
+}
+
+// A running process has memory, so chamber did not find this node's.
+bool was_never_found(std::span<const ResourceSample> samples, const std::string& node) {
+  return std::ranges::all_of(samples, [&](const ResourceSample& sample) {
+    return sample.amount(node, Resource::kMemory) == 0 && sample.amount(node, Resource::kOpenFiles) == 0;
+  });
+}
+
+bool end_before_the_load(const ResourceSample& last, const History& history) {
+  const Instant next_due = last.to + (last.to - last.from) + kRateAveragedOver;
+  return std::ranges::any_of(history.operations,
+                             [&](const Operation& one) { return !one.final && one.intended > next_due; });
 }
 
 std::set<std::string> sampled_nodes_of(const SampleRuns& runs, const std::string& component) {
@@ -75,7 +92,8 @@ std::optional<ResourcePeak> peak_use(std::span<const ResourceSample> samples, co
     while (first < last && to - samples[first + 1].from >= least) ++first;
     if (to - samples[first].from < least && (peak || last + 1 < samples.size())) continue;
     // Rounded, so that a steady use equals itself whatever the sums lose.
-    const double mean = std::round((sums.back() - sums[first]) / (lengths.back() - lengths[first]) * 1e4) / 1e4;
+    const double over = std::max(lengths.back() - lengths[first], seconds(least));
+    const double mean = std::round((sums.back() - sums[first]) / over * 1e4) / 1e4;
     if (!peak || mean > peak->amount) peak = ResourcePeak{mean, samples[first].from, to};
   }
   return peak;
@@ -98,6 +116,7 @@ CheckResult check_resource_use(const History& history, const ResourceUseOptions&
       if (!peak) unmeasured.insert(node);
       if (peak && (!highest || peak->amount > highest->amount)) highest = peak;
     }
+    if (was_never_found(samples, node)) unmeasured.insert(node);
     if (!highest) continue;
     result.evidence.push_back(fmt::format("{}: {} from {} to {}", node, kind.text(highest->amount),
                                           history.when(highest->from), history.when(highest->to)));
@@ -114,12 +133,15 @@ CheckResult check_resource_use(const History& history, const ResourceUseOptions&
                          : fmt::format("the {} of {} was not measured", kind.title, fmt::join(unmeasured, ", "));
     return result;
   }
+  if (result.violations.empty() && end_before_the_load(samples.back(), history)) {
+    result.summary = fmt::format("the samples end at {}, before the load", history.when(samples.back().to));
+    return result;
+  }
   result.budget = Budget{result.check, options.at_most, most, kind.unit, "scenario"};
   result.judgement = result.violations.empty() ? Judgement::kPass : Judgement::kFail;
   result.summary = fmt::format("the {} of {} reached {}, the limit is {:g} {}", kind.title, greediest, kind.text(most),
                                options.at_most, kind.unit);
-  if (result.judgement == Judgement::kPass && options.resource == Resource::kCpu &&
-      is_mostly_starved(history, runs, result.operations)) {
+  if (result.judgement == Judgement::kPass && options.resource == Resource::kCpu && could_hide_a_spin(history, runs)) {
     result.judgement = Judgement::kInconclusive;
     result.undecided = Undecided::kMachineBusy;
     result.summary += "; but other programs took CPU that it might have used";

@@ -75,6 +75,22 @@ TEST_F(ResourceUseTest, AStarvedCellCannotPassALimitOnCpu) {
   EXPECT_EQ(judged(0.05).judgement, Judgement::kFail);
 }
 
+TEST_F(ResourceUseTest, FiveStarvedSecondsCouldHideASpin) {
+  add_resource_samples(history_, 0, 60, {{"identity-0", 0.1}});
+  history_.events.push_back({at_ms(1000), EventKind::kNote, "starved cell", std::string(kStarvedBegins)});
+  history_.events.push_back({at_ms(9000), EventKind::kNote, "starved cell", "0 % of the CPUs idle"});
+  EXPECT_EQ(judged(0.3).undecided, Undecided::kMachineBusy);
+}
+
+TEST_F(ResourceUseTest, ANodeWithoutProcessesOrSamplesThatEndEarlyAreNoPass) {
+  history_.events.push_back({at_ms(1000), EventKind::kNote, std::string(kResourceNote), "1000 2\nidentity-0 0 0 0 0"});
+  EXPECT_EQ(judged(1).summary, "the CPU use of identity-0 was not measured");
+  add_resource_samples(history_, 1, 10, {{"identity-0", 0.1}});
+  EXPECT_EQ(judged(1).judgement, Judgement::kPass);
+  history_.operations.emplace_back().intended = at_ms(30'000);
+  EXPECT_THAT(judged(1).summary, testing::HasSubstr("before the load"));
+}
+
 TEST_F(ResourceUseTest, ThePeakIsThatOfTheDefinition) {
   for (const std::uint64_t seed : test_seeds()) {
     Random random(seed);
@@ -90,7 +106,7 @@ TEST_F(ResourceUseTest, ThePeakIsThatOfTheDefinition) {
       for (std::size_t first = 0; first + width <= used.size(); ++first) {
         double sum = 0;
         for (std::size_t i = first; i < first + width; ++i) sum += used[i];
-        expected = std::max(expected, sum / static_cast<double>(width));
+        expected = std::max(expected, sum / 5);
       }
       ASSERT_NEAR(judged(0.5).budget.value_or(Budget()).observed, expected, 1e-3)
           << "seed " << seed << ", round " << round;
