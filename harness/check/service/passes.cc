@@ -62,7 +62,7 @@ class RoundJudge {
   CheckResult judge() {
     const auto early =
         select([&](const auto& round) { return is_early(round) && round.judgement != Judgement::kPass; });
-    if (!early.empty() && !(options_.is_command && when_ == When::kDuringFault)) {
+    if (!early.empty() && (!options_.is_command || when_ != When::kDuringFault)) {
       const char* const what = options_.is_command ? "it is false" : "the test does not pass";
       return conclude(Judgement::kInconclusive, fmt::format("{} before any fault: {}", what, early.front()->summary),
                       early);
