@@ -285,8 +285,7 @@ Status status_in_measurement(const CaseResult& test) {
   const Attempt* const attempt = test.telling();
   if (attempt == nullptr) return test.status;
   const Facts& facts = attempt->facts;
-  if (std::ranges::any_of(facts.downtimes, [](const Downtime& one) { return one.lost_writes.value_or(0) > 0; }))
-    return Status::kFailed;
+  if (std::ranges::any_of(facts.downtimes, has_lost_writes)) return Status::kFailed;
   const bool missed_limit = test.status == Status::kFailed && facts.missed_only_limits && facts.violations.empty();
   if (!missed_limit && !is_expected(test.status)) return test.status;
   const bool is_whole =
@@ -333,7 +332,11 @@ Result<MatrixResult> matrix_result_from_json(const nlohmann::json& value, std::s
     return fail(ErrorKind::kInput, "{} contradicts itself: {}; use the unmodified file that `chamber matrix` wrote",
                 name, wrong);
   }
-  for (CaseResult& test : result.cases) test.status = status_of(test.attempts);
+  for (CaseResult& test : result.cases) {
+    // Before 0.8.0 only the exit code of a measurement showed a loss that its run allowed.
+    if (result.is_measurement) std::ranges::for_each(test.attempts, fail_measured_loss);
+    test.status = status_of(test.attempts);
+  }
   return result;
 }
 

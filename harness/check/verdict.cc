@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <limits>
 #include <nlohmann/json.hpp>
 
@@ -99,7 +100,27 @@ void add_own_judgement(doc::Object<CheckResult>& result) {
                 "What a check that is not enforced concluded; its judgement is always pass.");
 }
 
-// Releases before 0.7.0 wrote these three facts only as text.
+// Of the number that follows `label` in the summary, if there is one.
+void migrate_count(CheckResult& result, std::string_view label, ViolationClass type) {
+  const std::size_t at = result.summary.find(label);
+  if (at == std::string::npos) return;
+  const std::string_view rest = std::string_view(result.summary).substr(at + label.size());
+  std::uint64_t count = 0;
+  if (std::from_chars(rest.data(), rest.data() + rest.size(), count).ec == std::errc() && count > 0)
+    result.violations.push_back({type, count});
+}
+
+// Only its counts show that a check which passed found a loss.
+void migrate_counts(CheckResult& result) {
+  if (result.judgement != Judgement::kPass || !result.violations.empty()) return;
+  if (result.is("lost_since")) migrate_count(result, " are lost: ", ViolationClass::kLost);
+  if (!result.is("no_lost_acks")) return;
+  migrate_count(result, " verified: ", ViolationClass::kLost);
+  migrate_count(result, " lost, ", ViolationClass::kInvented);
+  migrate_count(result, " invented, ", ViolationClass::kDuplicated);
+}
+
+// Releases before 0.7.0 wrote these facts only as text.
 void migrate_result(CheckResult& result, const doc::Node& node) {
   if (node.find("kind") != nullptr) return;
   if (!result.not_enforced.empty() && result.summary.starts_with("would fail: "))
@@ -107,6 +128,7 @@ void migrate_result(CheckResult& result, const doc::Node& node) {
   result.failed_before_fault = !result.evidence.empty() &&
                                result.evidence.front().starts_with("it failed without the fault of the known defect");
   if (result.judgement == Judgement::kPass && result.summary.starts_with("after ")) result.rolled_back_by = "a restore";
+  migrate_counts(result);
 }
 
 doc::Shape<CheckResult> result_shape() {

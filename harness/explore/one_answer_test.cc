@@ -1,16 +1,20 @@
 // The report, the matrix, measure, the gate and explore read one run the same way. The test is here because explore is
 // the only layer above all the others.
 #include <gmock/gmock.h>
+#include <unistd.h>
 
+#include "harness/base/whole_file.h"
 #include "harness/check/run_checks.h"
 #include "harness/check/safety/no_lost_acks.h"
 #include "harness/check/safety/rollback.h"
 #include "harness/explore/findings/classify.h"
+#include "harness/explore/report/render.h"
 #include "harness/explore/test_search.h"
 #include "matrix/run/outcome.h"
 #include "reports/answer/answer.h"
 #include "reports/gate/gate.h"
 #include "reports/matrix/downtime_report.h"
+#include "reports/matrix/matrix_report.h"
 #include "reports/run/render.h"
 #include "reports/run/test_runs.h"
 
@@ -81,6 +85,19 @@ matrix::MatrixResult stored_matrix_of(const Report& report, bool is_measurement)
   return matrix::matrix_result_from_json(to_json(result), "matrix").value();
 }
 
+// As a running measurement reads it, before anything is stored.
+matrix::Attempt measured_attempt_of(const Report& report) {
+  matrix::Ended ended{};
+  ended.folder = std::filesystem::path(testing::TempDir()) / fmt::format("one-answer-{}", getpid());
+  ended.exit.code = exit_code(conclude(report).judgement);
+  ended.is_measured = true;
+  EXPECT_TRUE(std::filesystem::create_directory(ended.folder));
+  EXPECT_TRUE(write_whole(ended.folder / "result.json", render_json(report), {.synced = false}));
+  matrix::Attempt attempt = matrix::attempt_of(ended);
+  std::filesystem::remove_all(ended.folder);
+  return attempt;
+}
+
 GateResult gated(const matrix::MatrixResult& result) {
   const Gate gate = read_gate("{name: g, about: A gate., rules: [{rule: required_cells}]}", "gate.yaml").value();
   return judge(gate, evidence_of({{"matrix", result}}).value(), day_from("2026-11-21").value());
@@ -128,6 +145,15 @@ TEST(OneAnswer, EveryReaderOfARunAgreesAboutItsData) {
     const downtime_view::Cells cells = downtime_view::cells(matrix::summarize_downtime(measured).at(0).variants.at(0));
     EXPECT_EQ(cells.at(static_cast<std::size_t>(column)), row.in_measurement);
     EXPECT_EQ(measured.exit_code(), row.exit_code_of_measure);
+    EXPECT_EQ(cases_text(measured) == "1 of 1 case passed", row.exit_code_of_measure == 0);
+    EXPECT_EQ(to_json(measured)["counts"]["failed"] == 1, row.exit_code_of_measure == 1);
+    const matrix::Attempt& stored = measured.cases.at(0).attempts.at(0);
+    EXPECT_EQ(stored.status == matrix::Status::kFailed, row.exit_code_of_measure == 1);
+    EXPECT_EQ(measured_attempt_of(report).status, stored.status);
+    EXPECT_TRUE(matrix::matrix_result_from_json(to_json(measured), "again"));
+    matrix::MatrixResult alone = plain;  // the same run, given to the gate by itself too
+    alone.matrix = "run";
+    EXPECT_TRUE(evidence_of({{"matrix", measured}, {.name = "run", .result = alone, .single = true}}));
 
     EXPECT_EQ(gated(plain).pass, row.judgement == kPass);
     EXPECT_EQ(gated(measured).pass, row.exit_code_of_measure == 0);
@@ -139,6 +165,12 @@ TEST(OneAnswer, EveryReaderOfARunAgreesAboutItsData) {
     EXPECT_EQ(trial.data_loss, row.state);
     EXPECT_EQ(trial.ending == Ending::kFailed, row.judgement == kFail);
     EXPECT_EQ(trial.ending == Ending::kPassed, row.judgement == kPass);
+    const Records records{
+        {.number = 7, .stage = Stage::kSingle, .trial = {.faults = {{"kill postgres.primary"}}}, .result = trial}};
+    const Summary search = summarise(space, records, {});
+    const std::string shown = summary_text(search, "chamber run", "out");
+    EXPECT_EQ(shown.find("lost") < shown.find('\n'), row.state == kLost) << shown;
+    EXPECT_EQ(search.kept.empty(), row.judgement == kPass && row.state != kLost);
   }
 }
 

@@ -14,14 +14,13 @@ std::uint64_t lost_count(const CheckResult& check) {
   return lost == nullptr ? 0 : lost->count;
 }
 
-// What one check says by itself.
-LossState loss_state_of(const CheckResult& check) {
+// What one check says about the writes that it did not leave out.
+LossState loss_state_of_rest(const CheckResult& check) {
   const CheckKind& kind = check.kind();
   const Judgement judgement = check.own_judgement();
   if (lost_count(check) > 0) return check.undecided == Undecided::kClockJumped ? LossState::kUnknown : LossState::kLost;
   const bool failed_without_class = judgement == Judgement::kFail && check.violations.empty();
   if (failed_without_class && kind.default_class == ViolationClass::kLost) return LossState::kLost;
-  if (!check.rolled_back_by.empty() && kind.is_of_data()) return LossState::kRolledBack;
   if (!kind.has(CheckKind::kRulesOutLoss)) return LossState::kNotChecked;
   if (judgement == Judgement::kPass) return check.operations > 0 ? LossState::kNone : LossState::kNotChecked;
   if (!check.not_enforced.empty() && check.operations == 0) return LossState::kNotChecked;  // a load of reads alone
@@ -29,6 +28,14 @@ LossState loss_state_of(const CheckResult& check) {
   const auto is_stale = [](const Violation& found) { return found.type == ViolationClass::kStale; };
   const bool is_only_stale = !check.violations.empty() && std::ranges::all_of(check.violations, is_stale);
   return is_only_stale ? LossState::kNotChecked : LossState::kUnknown;
+}
+
+// What one check says by itself.
+LossState loss_state_of(const CheckResult& check) {
+  const bool is_rolled_back = !check.rolled_back_by.empty() && check.kind().is_of_data();
+  const bool is_doubted_loss = lost_count(check) > 0 && check.undecided == Undecided::kClockJumped;
+  const LossState rest = loss_state_of_rest(check);
+  return is_rolled_back && !is_doubted_loss ? std::max(rest, LossState::kRolledBack) : rest;
 }
 
 // The gravest state of these checks.
@@ -58,7 +65,14 @@ DataLoss data_loss(const Verdict& verdict, const std::string& subject) {
     const CheckResult* const counted = first_that([](const CheckResult& check) {
       return check.kind().has(CheckKind::kLimitsLoss) && loss_state_of(check) == LossState::kNone;
     });
-    if (counted != nullptr) loss = {subject, LossState::kNone, {}, {counted}};
+    // It counts what the rollback took, and cannot vouch for the writes around it.
+    const CheckResult* const open =
+        first_that([](const CheckResult& check) { return loss_state_of_rest(check) == LossState::kUnknown; });
+    if (counted != nullptr && open != nullptr) {
+      loss = {subject, LossState::kUnknown, {}, {open}};
+    } else if (counted != nullptr) {
+      loss = {subject, LossState::kNone, {}, {counted}};
+    }
   } else if (loss.state == LossState::kNotChecked) {
     const CheckResult* const failed = first_that([](const CheckResult& check) {
       return check.kind().has(CheckKind::kRulesOutLoss) && check.own_judgement() == Judgement::kFail;

@@ -64,6 +64,34 @@ TEST_F(DataLossOfVerdict, ARollbackIsCountedOnlyByLostSince) {
   EXPECT_EQ(data_loss(verdict_, "w").writes, 4U);
 }
 
+TEST_F(DataLossOfVerdict, LostSinceDoesNotSettleAnInconclusiveCheckAroundARollback) {
+  add("linearizable w", Judgement::kPass).rolled_back_by = "restore";
+  add("no_lost_acks w", Judgement::kInconclusive).rolled_back_by = "restore";
+  EXPECT_EQ(state(), LossState::kRolledBack);
+  add("lost_since w", Judgement::kPass);
+  EXPECT_EQ(state(), LossState::kUnknown);
+  EXPECT_FALSE(data_loss(verdict_, "w").writes);
+}
+
+TEST_F(DataLossOfVerdict, AVerdictWithoutViolationsHasItsCountsInTheSummary) {
+  const auto read_old = [&](const char* name, const char* summary, const char* not_enforced) {
+    verdict_ = {};
+    CheckResult& check = add(name, Judgement::kPass);
+    check.summary = summary;
+    check.not_enforced = not_enforced;
+    nlohmann::json stored = to_json(Verdict::of(verdict_.results));
+    stored["results"][0].erase("kind");
+    verdict_ = verdict_from_json(stored).value();
+    return data_loss(verdict_, "w").writes;
+  };
+  EXPECT_EQ(read_old("lost_since w", "the last 1.2s before kill are lost: 37 of 100 acknowledged", ""), 37U);
+  EXPECT_EQ(read_old("lost_since w", "the last 0s before kill are lost: 0 of 100 acknowledged", ""), 0U);
+  const std::string start = "would fail: 100 writes acknowledged, 100 verified: ";
+  EXPECT_EQ(read_old("no_lost_acks w", (start + "3 lost, 0 invented, 0 duplicated").c_str(), "async"), 3U);
+  EXPECT_FALSE(read_old("no_lost_acks w", (start + "0 lost, 0 invented, 2 duplicated").c_str(), "async"));
+  EXPECT_EQ(state(), LossState::kUnknown);
+}
+
 TEST_F(DataLossOfVerdict, ALossByAClockThatJumpedIsUnknown) {
   add("no_lost_acks w", Judgement::kInconclusive, {{ViolationClass::kLost, 1}}).undecided = Undecided::kClockJumped;
   EXPECT_EQ(state(), LossState::kUnknown);

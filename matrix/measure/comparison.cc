@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <numeric>
 
 namespace chamber {
 namespace {
 
 constexpr double kTailShareOfChance = 0.2;  // the test of the medians gets the rest
 constexpr double kByHalf = 1.5;
+constexpr double kFarFactor = 3;
 constexpr double kMostRunsNeeded = 1000;
 
 struct UnitScale {
@@ -81,7 +81,9 @@ class RunCosts {
       result.change = Change::kSame;
     } else {
       const bool is_apart = after_.front() > before_.back();
-      result.is_large = (grew_by_half(earlier, later) && (by_chance < wide_chance || is_apart)) || tail_is_large();
+      const bool median_grew = grew_by_half(earlier, later) && (by_chance < wide_chance || is_apart);
+      result.is_large_without_test = !median_grew && has_far_runs();
+      result.is_large = median_grew || result.is_large_without_test;
       double needed = runs_to_tell_counts(slow_before, slow_after, tail_chance);
       if (moved && by_chance >= median_chance) needed = std::min(needed, runs_to_rule_out(by_chance, median_chance));
       if (!moved && !tail) needed = std::min(needed, runs_to_fit(shift, allowed));
@@ -143,11 +145,17 @@ class RunCosts {
     return std::nullopt;
   }
 
-  // Without the worst run, so that a single stall of the machine is not enough.
-  [[nodiscard]] bool tail_is_large() const {
+  [[nodiscard]] bool is_far(double cost, double from) const {
+    return cost > times_as_bad(from, kFarFactor) && cost - from >= scale_.noticeable;
+  }
+
+  // A single stall of the machine is not enough in the later runs, and hides no moved median in the earlier ones.
+  [[nodiscard]] bool has_far_runs() const {
     if (after_.size() < 2) return false;
-    const double mean = std::accumulate(after_.begin(), after_.end() - 1, 0.0) / static_cast<double>(after_.size() - 1);
-    return mean > times_as_bad(before_.back(), 2) && mean - before_.back() >= scale_.noticeable;
+    const auto second_worst = [](const std::vector<double>& side) {
+      return side[side.size() < 2 ? 0 : side.size() - 2];
+    };
+    return is_far(second_worst(after_), before_.back()) || is_far(median(after_), second_worst(before_));
   }
 
   // These three estimate the runs on each side, if further runs are like those so far.

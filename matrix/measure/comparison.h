@@ -43,8 +43,11 @@ struct SampleComparison {
   std::optional<std::size_t> runs_needed = {};
   // A change for the worse that is too large to let pass while it is undecided. Either the median grew by half, and the
   // rank-sum test rules out chance among the figures that vary so much, or every later run is worse than every earlier
-  // one. Or the later runs, without their worst, average twice the worst earlier run.
+  // one. Or two later runs are more than three times as bad as the worst earlier run, or the later median as the
+  // second-worst earlier run.
   bool is_large = false;
+  // Only by those last two rules, which kChance does not cover.
+  bool is_large_without_test = false;
   // If the figure varies that much: the chance that every later run is worse although nothing changed.
   double apart_by_chance = 0;
 };

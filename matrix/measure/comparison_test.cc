@@ -55,6 +55,26 @@ TEST(CompareSamples, OneSlowRunIsNeitherTheSameNorLarge) {
   EXPECT_FALSE(one.is_large);
 }
 
+TEST(CompareSamples, GoodRunsDoNotDiluteFarOnes) {
+  EXPECT_TRUE(compared(outages_with(0, 20), outages_with(2, 20)).is_large_without_test);
+  std::vector<double> after = outages_with(0, 20);
+  std::fill_n(after.begin(), 6, 80);
+  EXPECT_TRUE(compared(outages_with(0, 20), after).is_large);
+  std::fill_n(after.begin(), 6, 50);
+  EXPECT_FALSE(compared(outages_with(0, 20), after).is_large);
+  EXPECT_FALSE(compared(std::vector<double>(7, 0), {0, 0, 0, 0, 0, 0.9, 0.9}).is_large);
+}
+
+TEST(CompareSamples, OneEarlierStallHidesNoLargeChange) {
+  const std::vector<double> wide{0, 0.5, 1, 1.2, 2, 0.8, 1.5};
+  for (const SamplePair& pair : {SamplePair{{3, 3.1, 3.2, 3.3, 3.4, 3.5, 70}, {60, 61, 62, 63, 64, 65, 66}},
+                                 SamplePair{{3, 3.1, 3.2, 3.3, 3.4, 3.5, 40}, {3.05, 3.15, 60, 61, 62, 63, 64}}}) {
+    const std::vector<SampleComparison> both = compare_samples({pair, {wide, wide}});
+    EXPECT_TRUE(both[0].is_large);
+    EXPECT_FALSE(both[1].is_large);
+  }
+}
+
 TEST(CompareSamples, ALowerMedianWithAGrownTailIsNotBetter) {
   EXPECT_EQ(compared(std::vector<double>(20, 40), outages_with(0, 20)).change, Change::kBetter);
   EXPECT_EQ(compared(std::vector<double>(20, 40), outages_with(2, 20)).change, Change::kUndecided);
@@ -81,8 +101,9 @@ TEST(CompareSamples, ADoubledFigureIsLargeAmongThousands) {
 // The seeded simulations behind the rates in the manual.
 class SimulatedComparisons : public testing::Test {
  protected:
-  enum class Shape : std::uint8_t { kUniform, kTwoValued, kSkewed, kSteady };
-  static constexpr std::array kNames = {"uniform, 1 to 11 s", "3 s or 6 s", "skewed", "steady"};
+  enum class Shape : std::uint8_t { kUniform, kTwoValued, kSkewed, kSteady, kSometimesFar };
+  static constexpr std::array kNames = {"uniform, 1 to 11 s", "3 s or 6 s", "skewed", "steady",
+                                        "1 s, or 10 s in 1 of 4"};
   static constexpr std::array kWideShapes = {Shape::kUniform, Shape::kTwoValued, Shape::kSkewed};
 
   std::vector<double> runs(Shape shape, std::size_t count, double factor = 1) {
@@ -90,7 +111,7 @@ class SimulatedComparisons : public testing::Test {
     for (std::size_t i = 0; i < count; ++i) {
       const double noise = random_.unit();
       const std::array values{1 + 10 * noise, (random_.chance(0.5) ? 3 : 6) + 0.1 * noise, 1 - std::log(1 - noise),
-                              17 + 6 * noise};
+                              17 + 6 * noise, noise < 0.25 ? 10.0 : 1.0};
       all.push_back(factor * values.at(static_cast<std::size_t>(shape)));
     }
     return all;
@@ -126,6 +147,25 @@ TEST_F(SimulatedComparisons, AnUnchangedReleaseIsRarelyBlocked) {
           5);
     }
   }
+}
+
+// The exception to that rate. The gate adds a note to each of these false alarms.
+TEST_F(SimulatedComparisons, AnUnchangedFigureWithFarRunsIsBlockedMoreOften) {
+  const auto blocked = [&](std::size_t figures, std::size_t count, int rounds) {
+    int without_note = 0;
+    const double share = percent(
+        fmt::format("blocked, unchanged, {} figures, {} runs", figures, count), Shape::kSometimesFar, rounds, [&] {
+          const std::vector<SampleComparison> all = compare_samples(unchanged(Shape::kSometimesFar, figures, count));
+          const bool is_blocked = std::ranges::any_of(all, blocks);
+          without_note += is_blocked && std::ranges::none_of(all, &SampleComparison::is_large_without_test) ? 1 : 0;
+          return is_blocked;
+        });
+    EXPECT_LE(100.0 * without_note / rounds, 5);
+    return share;
+  };
+  EXPECT_THAT(blocked(1, 7, 1000), testing::AllOf(testing::Gt(5), testing::Lt(13)));
+  EXPECT_GT(blocked(30, 7, 200), 80);
+  EXPECT_LE(blocked(1, 20, 400), 5);
 }
 
 TEST_F(SimulatedComparisons, SixIdenticalVariantsRarelyDiffer) {

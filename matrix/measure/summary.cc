@@ -7,6 +7,7 @@
 #include <span>
 
 #include "harness/document/json_value.h"
+#include "matrix/run/violations.h"
 
 namespace chamber::matrix {
 namespace {
@@ -160,8 +161,7 @@ std::set<std::string> disturbed_workloads(const std::vector<Repeats>& setups) {
     for (const CaseResult* const test : repeats) {
       for (const Attempt& attempt : test->attempts) {
         for (const Downtime& one : downtimes_in(attempt.facts)) {
-          if (attempt.facts.faults > 0 || one.seconds > 0 || one.lost_writes.value_or(0) > 0)
-            workloads.insert(one.workload);
+          if (attempt.facts.faults > 0 || one.seconds > 0 || has_lost_writes(one)) workloads.insert(one.workload);
         }
       }
     }
@@ -213,7 +213,10 @@ std::vector<DowntimeSummary> summarize_downtime(const MatrixResult& result) {
     compare_variants(std::span(all).last(workloads.size()), setups, result.is_measurement);
   }
   std::ranges::stable_sort(all, {}, [](const DowntimeSummary& one) {
-    return std::pair(std::ranges::all_of(one.variants, [](const VariantSummary& v) { return v.lost_writes == 0; }),
+    const auto has_loss = [](const VariantSummary& v) {
+      return std::ranges::any_of(v.runs, has_lost_writes, &MeasuredRun::downtime);
+    };
+    return std::pair(std::ranges::none_of(one.variants, has_loss),
                      std::ranges::all_of(one.variants, [](const VariantSummary& v) { return v.worst_s <= 0; }));
   });
   return all;

@@ -276,6 +276,7 @@ Attempt attempt_of(const Ended& ended) {
     attempt.cause = without_numbers(attempt.why);
     return attempt;
   }
+  if (ended.is_measured) fail_measured_loss(*read);
   return *std::move(read);
 }
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "matrix/run/violations.h"
 #include "reports/format/figures.h"
 #include "reports/gate/day.h"
 
@@ -37,8 +38,8 @@ void apply_measurement(CaseResult& test) {
   if (!matrix::is_expected(test.status) || matrix::is_expected(measured)) return;
   test.status = measured;
   for (const Downtime& one : test.telling()->facts.downtimes) {
-    if (const std::uint64_t lost = one.lost_writes.value_or(0); lost > 0) {
-      test.why = fmt::format("{} had {}, which fails a measurement", one.workload, plural(lost, "lost write"));
+    if (matrix::has_lost_writes(one)) {
+      test.why = matrix::measured_loss_text(one);
       return;
     }
     if (!one.ended) test.why = fmt::format("the outage of {} never ended, so it was not measured", one.workload);
@@ -154,8 +155,11 @@ class Collector {
     }
     const Entry& entry = entries_[known->second];
     const std::vector<Attempt>& attempts = entry.test.attempts;
+    Attempt measured = run;
+    if (entry.is_measured) matrix::fail_measured_loss(measured);
     const bool agrees = std::any_of(attempts.begin(), attempts.end(), [&](const Attempt& attempt) {
-      return attempt.facts.identity() == identity && attempt.status == run.status;
+      return attempt.facts.identity() == identity &&
+             (attempt.status == run.status || attempt.status == measured.status);
     });
     if (agrees) return {};
     return fail(ErrorKind::kInput, "{} and {} disagree about the same run; remove the wrong one", entry.from,

@@ -118,6 +118,15 @@ void list_undecided(const std::vector<Difference>& all, RuleFinding& finding) {
     }
   }
   if (count > 0) finding.evidence += fmt::format("; {} undecided", count);
+  const auto untested = std::ranges::count_if(all, [](const Difference& one) {
+    return one.change == Change::kUndecided && one.comparison && one.comparison->is_large_without_test;
+  });
+  if (untested == 0) return;
+  finding.notes.push_back(fmt::format(
+      "no_regression blocked {} only for runs that are more than three times as bad as the baseline's. That is not a "
+      "statistical test, so the {:g} % limit on false alarms does not apply. If the baseline can have such runs too, "
+      "more runs of it will show that.",
+      plural(static_cast<std::uint64_t>(untested), "undecided figure"), 200 * kChance));
 }
 
 // Later runs that are all worse than the earlier ones block even where no test can rule out chance among so many

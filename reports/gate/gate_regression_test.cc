@@ -33,6 +33,17 @@ TEST(UndecidedRegression, BlocksWhenItIsLargeAndSaysHowManyRunsAreMissing) {
   EXPECT_THAT(render_gate_text(verdict), testing::HasSubstr("chamber explain no_regression\n"));
 }
 
+TEST(UndecidedRegression, StartsWithTheTailIfOnlyThatMovedAndSaysThatNoTestDecided) {
+  const GateResult tail = gate_on_downtimes({1.4, 1.6, 1.8, 1.9, 2.1, 60, 61});
+  EXPECT_THAT(
+      tail.rules[0].offenders,
+      testing::ElementsAre(testing::HasSubstr("outage vault.register: the worst runs moved by +57.9 s; median 1.9")));
+  const auto is_the_note = testing::HasSubstr("not a statistical test");
+  EXPECT_THAT(tail.notes, testing::Contains(is_the_note).Times(1));
+  EXPECT_THAT(gate_on_downtimes({3.43, 4.09, 4.14, 4.25, 4.74, 5.37, 5.75}).notes,
+              testing::Not(testing::Contains(is_the_note)));
+}
+
 // Each of these scenarios has seven runs on each side, and a p99 that the function gives.
 GateResult gate_on_latencies(int scenarios, const std::function<double(int scenario, bool is_later, int run)>& p99) {
   matrix::MatrixResult result = test_matrix(0);

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "matrix/matrix.h"
 #include "matrix/measure/statistics.h"
@@ -120,6 +121,14 @@ void doubt_unfinished_outages(std::vector<Difference>& all) {
   }
 }
 
+std::string signed_quantity(double value, const std::string& unit) {
+  return (value < 0 ? "-" : "+") + quantity_text(std::abs(value), unit);
+}
+
+std::string tail_move_text(double move, const std::string& unit) {
+  return "the worst runs moved by " + signed_quantity(move, unit);
+}
+
 }  // namespace
 
 std::string setup_of(const std::string& environment, const std::string& configuration, const std::string& substrate,
@@ -170,12 +179,12 @@ std::vector<Measured> figures_of(const std::string& scenario, const matrix::Fact
 }
 
 std::string comparison_text(const SampleComparison& comparison, const std::string& unit) {
-  const auto with_sign = [&](double value) { return (value < 0 ? "-" : "+") + quantity_text(std::abs(value), unit); };
+  const auto with_sign = [&](double value) { return signed_quantity(value, unit); };
   std::string text = with_sign(comparison.difference);
   if (comparison.interval)
     text += fmt::format(" (interval {} to {})", with_sign(comparison.interval->least),
                         with_sign(comparison.interval->most));
-  if (comparison.tail_difference) text += "; the worst runs moved by " + with_sign(*comparison.tail_difference);
+  if (comparison.tail_difference) text += "; " + tail_move_text(*comparison.tail_difference, unit);
   if (comparison.runs_needed) text += fmt::format("; it needs about {} runs on each side", *comparison.runs_needed);
   return text;
 }
@@ -240,6 +249,13 @@ std::string Difference::text() const {
   const auto shown = [&](double value) {
     return unit == "ms" && value >= kSecond ? seconds_text(value / kSecond) : quantity_text(value, unit);
   };
+  // The medians would read as if nothing had changed.
+  if (comparison && std::abs(comparison->tail_difference.value_or(0)) > 2 * std::abs(after - before)) {
+    SampleComparison rest = *comparison;
+    const double tail = std::exchange(rest.tail_difference, std::nullopt).value_or(0);
+    return fmt::format("{}: {}: {}; median {}, before {}: {}", subject(), name, tail_move_text(tail, unit),
+                       shown(after), shown(before), comparison_text(rest, unit));
+  }
   return fmt::format("{}: {} {}, before {}{}", subject(), name, shown(after), shown(before),
                      comparison ? ": " + comparison_text(*comparison, unit) : "");
 }

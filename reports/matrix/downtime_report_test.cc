@@ -71,6 +71,17 @@ TEST(DowntimeReport, AMeasurementFailsOnLostDataButNotOnAMissedLimit) {
   EXPECT_EQ(result.exit_code(), 1);
 }
 
+TEST(DowntimeReport, ALossWithoutACountFailsAMeasurement) {
+  matrix::MatrixResult result = test_tuning();
+  result.is_measurement = true;
+  Downtime& downtime = result.cases[0].attempts[0].facts.downtimes[0];
+  downtime.lost_writes.reset();
+  downtime.data_loss = LossState::kLost;
+  EXPECT_EQ(result.exit_code(), 1);
+  EXPECT_THAT(downtime_for_terminal(result),
+              AllOf(HasSubstr("lost, not counted"), HasSubstr("That fails a measurement")));
+}
+
 TEST(DowntimeReport, AnOutageThatNeverEndedIsNoMeasurementEvenIfItsRunIsAccepted) {
   matrix::MatrixResult result = test_tuning();
   result.is_measurement = true;

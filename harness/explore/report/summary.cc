@@ -56,6 +56,28 @@ std::vector<const Record*> first_proofs(const Records& records) {
   return proofs;
 }
 
+// The trials that lost writes without that being a symptom.
+std::vector<int> trials_with_allowed_loss(const Records& records) {
+  std::vector<int> trials;
+  for (const Record& record : records) {
+    if (record.result.data_loss == LossState::kLost &&
+        std::ranges::count(record.result.symptoms, to_string(ViolationClass::kLost), &TrialSymptom::type) == 0)
+      trials.push_back(record.number);
+  }
+  return trials;
+}
+
+// Such a loss is no finding, but it leads the headline of a search that has none.
+void add_allowed_loss(Summary& summary) {
+  const std::vector<int> trials = trials_with_allowed_loss(summary.trials);
+  if (trials.empty()) return;
+  const std::string loss = fmt::format(
+      "{} lost acknowledged writes, which the stack, a limit or a known defect allows; see the run of trial {}.",
+      plural(trials.size(), "run"), trials.front());
+  summary.headline =
+      summary.verdict == Judgement::kPass ? loss + " " + summary.headline : summary.headline + " " + loss;
+}
+
 std::vector<int> runs_that_matter(const Summary& summary) {
   std::set<int> kept;
   for (const Finding& finding : summary.findings) {
@@ -65,6 +87,7 @@ std::vector<int> runs_that_matter(const Summary& summary) {
   }
   for (const Record* const proof : first_proofs(summary.trials)) kept.insert(proof->number);
   for (const Remark& remark : summary.known) kept.insert(remark.trials.front());
+  if (const std::vector<int> lost = trials_with_allowed_loss(summary.trials); !lost.empty()) kept.insert(lost.front());
   int undecided = 0;
   for (const Record& record : summary.trials) {
     if (record.result.ending == Ending::kPassed || record.result.ending == Ending::kBusy) continue;
@@ -217,6 +240,7 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
   summary.versions.assign(versions.begin(), versions.end());
   summary.kept = runs_that_matter(summary);
   std::tie(summary.verdict, summary.headline) = verdict_of(summary, dropped.contains(kAsWritten));
+  add_allowed_loss(summary);
   return summary;
 }
 
