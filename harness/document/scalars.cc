@@ -163,7 +163,7 @@ Shape<Percentage> percentage() {
 
 Shape<ByteSize> byte_size(Bounds<ByteSize> bounds) {
   return scalar<ByteSize>(
-      "a size", pattern_schema(fmt::format("{}|^[0-9]+(Ki|Mi|Gi)$", kByteSizePattern).c_str(), {"64KiB"}),
+      "a size", pattern_schema(fmt::format("{}|^[0-9]+(Ki|Mi|Gi)$", kByteSizePattern), {"64KiB"}),
       [bounds](const Node& node) { return within(parse_byte_size(node.text), bounds); },
       [](const ByteSize& value) { return Json(to_text(value)); });
 }

@@ -27,7 +27,7 @@ std::optional<double> take_sample_amount(std::string_view& text) {
   const std::string_view word = take_sample_word(text);
   double amount = 0;
   const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), amount);
-  if (error != std::errc() || end != word.data() + word.size() || !(amount >= 0 && amount <= kLargest))
+  if (error != std::errc() || end != word.data() + word.size() || std::isnan(amount) || amount < 0 || amount > kLargest)
     return std::nullopt;
   return amount;
 }
