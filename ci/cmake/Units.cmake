@@ -31,10 +31,11 @@ endfunction()
 #   hot         -O2, for code that runs for every packet, disk call or recorded operation
 #   library     -Og, which compiles in half the time
 #   test        -O0
+#   heavy_test  -Og, for tests that compute for longer than they compile
 # With a sanitizer, the kinds heavy_hot, heavy_library and heavy_test get -O1: their tests would take too long without.
 function(_chamber_compile_as target kind)
   if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-    string(REPLACE "heavy_" "" kind ${kind})
+    string(REGEX REPLACE "^heavy_(hot|library)$" "\\1" kind ${kind})
   elseif(kind MATCHES "^heavy_")
     target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
   endif()
@@ -42,9 +43,11 @@ function(_chamber_compile_as target kind)
     <functional> <map> <memory> <mutex> <optional> <set> <span> <sstream> <stop_token> <string> <thread> <variant> <vector>
     <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <tl/expected.hpp>)
   if(kind MATCHES "test$")
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
     list(APPEND headers <gmock/gmock.h>)
-  elseif(kind MATCHES "library$")
+  endif()
+  if(kind STREQUAL "test")
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
+  elseif(NOT kind MATCHES "hot$")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og>
       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)  # GCC bug 105562, also at -Og
   endif()
