@@ -215,6 +215,8 @@ TEST_F(Repository, GetsAJobOfItsOwn) {
   for (const char* const name : {"scenarios", "matrix", "platform.yaml", "gate.yaml"}) {
     fs::copy(home_ / "ci/init" / name, root_ / "data/ci/init" / name, fs::copy_options::recursive);
   }
+  fs::create_directory(root_ / "data/harness");
+  fs::create_directory_symlink(home_ / "harness/schemas", root_ / "data/harness/schemas");
   ::setenv("CHAMBER_HOME", (root_ / "data").c_str(), 1);
   EXPECT_THAT(init("github").out, HasSubstr(".github/workflows/chamber.yml\n"));
   EXPECT_EQ(text_of(".github/workflows/chamber.yml"), "on: push\n");

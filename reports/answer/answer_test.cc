@@ -251,8 +251,8 @@ TEST(Answer, ARandomScheduleThatPassesListsItsUnprovenFaults) {
   history.events.clear();
   for (int i = 0; i < 20; ++i) {
     const Instant at = test_instant(std::chrono::seconds(i));
-    for (const EventKind kind :
-         {EventKind::kFaultStart, i == 7 ? EventKind::kFaultNotProved : EventKind::kFaultProved, EventKind::kFaultEnd})
+    for (const EventKind kind : {EventKind::kFaultStart, i == 7 ? EventKind::kFaultNotProved : EventKind::kFaultProved,
+                                 EventKind::kFaultUndo, EventKind::kFaultEnd})
       history.events.push_back({at, kind, "kill shop-0", ""});
   }
   EXPECT_EQ(answer_line(judged_report(history, {check_random_faults_proved(history)}), "Not proven"),

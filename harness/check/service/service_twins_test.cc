@@ -72,7 +72,7 @@ TEST(Latency, AgreesWithItsTwin) {
     ByKind kinds;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
       const bool in_vain = !was_served(history, operation) && got_no_answer(history, operation);
-      if (operation.outcome != Outcome::kOk && !in_vain) continue;
+      if (operation.final || (operation.outcome != Outcome::kOk && !in_vain)) continue;
       ++all;
       const bool quick = std::min(operation.end, history.complete_until) - operation.intended <= at_most;
       within += quick ? 1 : 0;
