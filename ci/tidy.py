@@ -80,7 +80,7 @@ def configure() -> tuple[list[Unit], list[str]]:
         line = re.sub(r"-isystem ", "-isystem", command["command"])
         flags.update(word for word in shlex.split(line) if word.startswith(("-D", "-I", "-isystem")))
         if "/Unity/" in command["file"]:
-            names = INCLUDE.findall(text_of(command["file"]))
+            names = map(os.path.relpath, INCLUDE.findall(text_of(command["file"])))
             units.append(Unit([name for name in names if name in sources]))
     joined = {source for unit in units for source in unit.sources}
     units += [Unit([source]) for source in sources if source not in joined]

@@ -62,7 +62,7 @@ NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgrad
                   "defects/openbao-standby-stale-after-snapshot", "defects/openbao-standby-misses-key-rotation")
 
 # Our platform, a team's platform, a team's image, a platform that already runs, and the messages that need no cluster.
-KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing"
+KIND_BASICS = r"\.(AScenarioRunsUnchanged|ATeamsOwnVault|AnImageSurvives|Says)|^Attach\.LeavesNothing|^StepsOnKind\."
 CONTROLLERS = needs.servers("external-secrets source-controller kustomize-controller sops age traefik")
 OPERATOR = needs.servers("cloudnative-pg pgbouncer")
 # Servers that may have to be compiled, by substrate and family. As needs, they do not count toward the time limit.
