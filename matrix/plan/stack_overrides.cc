@@ -37,9 +37,11 @@ document::Parameters keys_written(const StackEntry& stack, const std::string& na
 
 void write_key(ComponentEntry& entry, const std::string& key, const Located<document::ParameterValue>& value) {
   if (key == "nodes" || key == "tolerates") {
-    (key == "nodes" ? entry.nodes : entry.tolerates) = {std::get<std::int64_t>(*value), value.source};
+    (key == "nodes" ? entry.nodes : entry.tolerates) =
+        Located<std::int64_t>{std::get<std::int64_t>(*value), value.source};
   } else if (key == "engine" || key == "version") {
-    (key == "engine" ? entry.engine : entry.version) = {std::get<std::string>(*value), value.source};
+    (key == "engine" ? entry.engine : entry.version) =
+        Located<std::string>{std::get<std::string>(*value), value.source};
   } else {
     entry.settings.set(key, value);
   }
