@@ -14,6 +14,7 @@
 #include "harness/document/yaml_name.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/render_tools.h"
+#include "harness/session/platform/stack_advice.h"
 #include "scenarios/language/project.h"
 
 namespace chamber {
@@ -97,7 +98,11 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   const auto survey =
       kubernetes::survey_repository({options.from, folder, on_step}, known_components().recognisers, renderer);
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-  if (!survey) return tl::unexpected(survey.error());
+  if (!survey) {
+    const std::string advice = stack_advice(options.from).value_or("");  // the survey has reported any bad path
+    if (advice.empty()) return tl::unexpected(survey.error());
+    return fail(survey.error().kind(), "{}\n\n{}", survey.error().message(), advice);
+  }
   say(survey->text());
   const fs::path file = document::with_any_yaml_ending(folder / "platform.yaml");
   const std::string text = kubernetes::rendering::platform_text(*survey, folder, options.charts);

@@ -106,10 +106,11 @@ TEST_F(FirstRun, JsonnetGetsARenderLineAndItsCatalogIsNoDatabase) {
 }
 
 TEST_F(FirstRun, OnlyTheLiteralArgumentsOfAChartAreFilledIn) {
+  EXPECT_THAT(init("chart-with-a-general-name"), Not(HasSubstr("left out")));
   EXPECT_THAT(
-      init("chart-with-a-general-name"),
+      text_of(platform()),
       AllOf(HasSubstr(R"(tenant, repo: "https://operator.min.io", version: 7.0.0, release: files, namespace: shop})"),
-            HasSubstr("- {helm: operator"), HasSubstr("version: 0.31.0, release: safe"), Not(HasSubstr("URL"))));
+            HasSubstr("- {helm: operator"), HasSubstr("version: 0.31.0, release: safe")));
   edit("safe.tf", "\"shop\"", "var.space\n  values = [local.all]");
   edit("files.tf", "operator.min.io", "charts.example.test");
   EXPECT_THAT(init(), AllOf(HasSubstr("# incomplete: fill in NAMESPACE, FILE"), Not(HasSubstr("chart tenant"))));

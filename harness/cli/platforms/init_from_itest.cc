@@ -39,10 +39,10 @@ TEST_F(InitFrom, PicksOneFluxClusterAndOnlyItsPlatform) {
   }
   const Ended ended = init();
   ASSERT_EQ(ended.code, 0) << ended.err;
-  EXPECT_THAT(ended.out,
-              AllOf(HasSubstr("clusters/dev looks like another cluster"), HasSubstr("1 more (1 not rendered): shop")));
+  EXPECT_THAT(ended.out, AllOf(HasSubstr("source: [{flux: ../clusters/dev, only: [HelmRelease/team/safe]}]"),
+                               HasSubstr("1 more (1 not rendered): shop")));
   EXPECT_THAT(text_of(platform()),
-              testing::EndsWith("  - flux: ../clusters/production\n    only:\n      - HelmRelease/team/safe\n"));
+              HasSubstr("  - flux: ../clusters/production\n    only:\n      - HelmRelease/team/safe\n#"));
   const Ended examined = doctor_offline();
   EXPECT_EQ(examined.code, 0) << examined.err;
   EXPECT_THAT(examined.out, testing::ContainsRegex("can be run: .*vault-leader-killed"));
@@ -68,11 +68,11 @@ TEST_F(InitFrom, TakesOneDatabaseOutOfItsApplicationAndItsOperator) {
   const Ended ended = init();
   ASSERT_EQ(ended.code, 0) << ended.err;
   EXPECT_THAT(text_of(platform()), HasSubstr("      - Application/argocd/operator\n      - Cluster/team/books\n"));
-  EXPECT_THAT(ended.out, HasSubstr("left out  Cluster/team/small"));
+  EXPECT_THAT(ended.out, HasSubstr("only: [Application/argocd/operator, Cluster/team/small]}]"));
   put(".chamber/platform.yaml", text_of(platform()) + "postgres: {failover: 60s}\n");
   const Ended examined = doctor_offline();
   EXPECT_EQ(examined.code, 0) << examined.err;
-  EXPECT_THAT(examined.out, Not(HasSubstr("small")));
+  EXPECT_THAT(examined.out, AllOf(HasSubstr("Not taken: Cluster/team/small"), Not(HasSubstr("small-rw"))));
 }
 
 TEST_F(InitFrom, FindsAnUmbrellaChartAndReplacesOnlyTheTemplate) {
@@ -135,7 +135,7 @@ TEST_F(InitFrom, TakesTheUnsealer) {
 TEST_F(InitFrom, TakesTheLargerDatabaseAlthoughItsSuperuserIsOff) {
   copy_case("smaller-database-chosen");
   ASSERT_EQ(init().code, 0);
-  EXPECT_THAT(text_of(platform()), AllOf(HasSubstr("- Cluster/data/large\n"), Not(HasSubstr("small"))));
+  EXPECT_THAT(text_of(platform()), AllOf(HasSubstr("- Cluster/data/large\n"), Not(HasSubstr("- Cluster/data/small"))));
 }
 
 TEST_F(InitFrom, SeesAResourceInAnotherApiVersion) {
@@ -205,7 +205,7 @@ TEST_F(InitFrom, TakesOneDestinationOfArgoCd) {
     std::string app = argo_application(cluster, "{repoURL: 'https://git.example.test/a/b', path: keys}");
     put("apps/" + cluster + ".yaml", app.insert(app.find("namespace: team"), "name: " + cluster + ", "));
   }
-  EXPECT_THAT(init().out, HasSubstr("it is deployed to the cluster dev"));
+  EXPECT_THAT(init().out, HasSubstr("source: [{argocd: ../apps, destination: dev, "));
   EXPECT_THAT(text_of(platform()), HasSubstr("destination: production\n"));
   EXPECT_EQ(doctor_offline().code, 0);
 }

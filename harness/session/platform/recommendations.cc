@@ -8,11 +8,20 @@
 #include "harness/session/real_timing.h"
 
 namespace chamber {
+namespace {
+
+bool is_failover(const TeamPlatform& platform, const language::Plan& plan) {
+  return std::ranges::any_of(tested_by(platform, plan), [&](const FoundComponent* found) {
+    return found->pods.size() > 1 && !language::fault_of(plan, found->component).empty();
+  });
+}
+
+}  // namespace
 
 std::vector<Recommendation> recommend_scenarios(const TeamPlatform& platform,
                                                 const std::vector<language::Plan>& runnable) {
   constexpr std::size_t kMost = 5;
-  std::multimap<int, Recommendation> by_turn;
+  std::multimap<std::pair<int, bool>, Recommendation> by_turn;
   for (const FoundComponent& found : platform.components) {
     const auto questions = find_definition(definitions(), found.component)->adoption->questions;
     if (questions == nullptr) continue;
@@ -23,7 +32,8 @@ std::vector<Recommendation> recommend_scenarios(const TeamPlatform& platform,
       language::Plan plan = *written;
       static_cast<void>(omit_built_in(platform, plan));
       const Duration load = *stretched_for(platform, std::move(plan)).duration;
-      by_turn.emplace(turn++, Recommendation{one.scenario, one.question, load});
+      by_turn.emplace(std::pair(turn++, !is_failover(platform, *written)),
+                      Recommendation{one.scenario, one.question, load});
     }
   }
   std::vector<Recommendation> chosen;

@@ -15,7 +15,8 @@ struct Recommendation {
   Duration load{};  // how long its load runs on this platform
 };
 
-// At most five of `runnable`. The components take turns, so that each gets its most useful one.
+// At most five of `runnable`. The components take turns, so that each gets its most useful one. Within a turn,
+// faults in a component with several nodes come first, because the manifests do not show their result.
 [[nodiscard]] std::vector<Recommendation> recommend_scenarios(const TeamPlatform& platform,
                                                               const std::vector<language::Plan>& runnable);
 
