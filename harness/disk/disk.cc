@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 
@@ -109,7 +110,7 @@ class MountedDisk final : public Disk {
     session_->forget({all_inodes(), {}});
     const Volume::Lost lost = with_volume([&](Volume& volume) { return volume.lose_power(survival); });
     session_->forget(lost.stale);
-    CHAMBER_CHECK(compare(kRootFolder, place_).context("what is seen after a loss of power"));
+    CHAMBER_CHECK(compare(kRootFolder, place_, lost).context("what is seen after a loss of power"));
     return lost.loss;
   }
 
@@ -131,7 +132,7 @@ class MountedDisk final : public Disk {
   }
 
   // Through the mount, as a program would.
-  Result<void> compare(InodeId folder, const fs::path& path) {
+  Result<void> compare(InodeId folder, const fs::path& path, const Volume::Lost& lost) {
     const auto expected = CHAMBER_TRY(names_in(folder));
     std::vector<std::string> seen;
     std::error_code problem;
@@ -142,38 +143,39 @@ class MountedDisk final : public Disk {
                                  [](const std::string& a, const FolderEntry& b) { return a == b.name; });
     if (!same) return fail(ErrorKind::kHarness, "{} has other names than on the disk", path.string());
     for (const FolderEntry& entry : expected) {
-      if (S_ISDIR(entry.mode)) CHAMBER_CHECK(compare(entry.inode, path / entry.name));
-      if (S_ISREG(entry.mode)) CHAMBER_CHECK(compare_file(entry.inode, path / entry.name));
+      if (S_ISDIR(entry.mode)) CHAMBER_CHECK(compare(entry.inode, path / entry.name, lost));
+      if (!S_ISREG(entry.mode)) continue;
+      const auto changed = lost.changed.find(entry.inode);
+      using Pages = std::span<const std::size_t>;
+      CHAMBER_CHECK(compare_file(entry.inode, path / entry.name,
+                                 changed == lost.changed.end() ? Pages() : Pages(changed->second)));
     }
     return {};
   }
 
-  // A block at a time: an audit log can be as large as the free memory.
-  Result<void> compare_file(InodeId inode, const fs::path& path) {
-    constexpr std::size_t kBlockBytes = std::size_t{256} << 10U;
+  // The kernel can be wrong only about what the loss has changed, and an audit log can have gigabytes besides.
+  Result<void> compare_file(InodeId inode, const fs::path& path, std::span<const std::size_t> pages) {
     const Fd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.valid()) return fail_errno(errno, "opening {}", path.string());
-    block_.resize(kBlockBytes);
-    for (std::uint64_t offset = 0;;) {
-      const ssize_t got = read(file.get(), block_.data(), block_.size());
-      if (got < 0 && errno == EINTR) continue;
+    struct stat seen {};
+    if (!file.valid() || fstat(file.get(), &seen) != 0) return fail_errno(errno, "opening {}", path.string());
+    const auto facts = with_volume([&](const Volume& volume) { return volume.attributes(inode); });
+    if (!facts || facts->st_size != seen.st_size)
+      return fail(ErrorKind::kHarness, "{} has another length than on the disk", path.string());
+    std::array<std::byte, kPageBytes> page{};
+    for (const std::size_t index : pages) {
+      const ssize_t got =
+          TEMP_FAILURE_RETRY(pread(file.get(), page.data(), page.size(), static_cast<off_t>(index * kPageBytes)));
       if (got < 0) return fail_errno(errno, "reading {} through its mount", path.string());
-      std::span<const std::byte> seen(block_.data(), static_cast<std::size_t>(got));
       const std::lock_guard lock(shared_.mutex);
-      const auto parts = shared_.volume.read(inode, offset, std::max<std::size_t>(seen.size(), 1));
+      const auto parts = shared_.volume.read(inode, index * kPageBytes, kPageBytes);
       if (!parts) return fail_errno(parts.error(), "reading {}", path.string());
-      offset += seen.size();
-      for (const auto& part : *parts) {
-        if (part.size() > seen.size() || std::memcmp(part.data(), seen.data(), part.size()) != 0)
-          return fail(ErrorKind::kHarness, "{} has other bytes than on the disk", path.string());
-        seen = seen.subspan(part.size());
-      }
-      if (!seen.empty()) return fail(ErrorKind::kHarness, "{} is longer than on the disk", path.string());
-      if (got == 0) return {};
+      const auto expected = parts->empty() ? std::span<const std::byte>() : parts->front();
+      if (std::ssize(expected) != got || (got > 0 && std::memcmp(expected.data(), page.data(), expected.size()) != 0))
+        return fail(ErrorKind::kHarness, "{} has other bytes than on the disk", path.string());
     }
+    return {};
   }
 
-  std::vector<std::byte> block_;  // of compare_file()
   fs::path place_;
   SharedVolume shared_;
   std::unique_ptr<FuseSession> session_;
@@ -183,10 +185,6 @@ class MountedDisk final : public Disk {
 
 std::uint64_t held_by_disks() {
   return FileContent::page_memory();
-}
-
-std::uint64_t usual_capacity() {
-  return static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) / 2 * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
 }
 
 Result<PowerLoss> lose_power_of(const std::vector<Disk*>& disks, const Survival& survival) {
@@ -205,7 +203,12 @@ Result<void> disks_possible() {
   return {};
 }
 
-Result<std::unique_ptr<Disk>> Disk::mount(const fs::path& place, const VolumeOptions& options) {
+Result<std::unique_ptr<Disk>> Disk::mount(const fs::path& place, const fs::path& backing, VolumeOptions options) {
+  options.page_file = CHAMBER_TRY(PageFile::create(backing));
+  std::error_code problem;
+  options.capacity = fs::space(backing, problem).available;
+  if (problem)
+    return fail(ErrorKind::kHarness, "measuring the free disk of {}: {}", backing.string(), problem.message());
   auto disk = std::make_unique<MountedDisk>(place, options);
   CHAMBER_CHECK(disk->start(options));
   return disk;

@@ -1,4 +1,4 @@
-// A disk that can lose its power: a file system in memory (volume.h), mounted through FUSE, that forgets on demand
+// A disk that can lose its power: a file system (volume.h), mounted through FUSE, that forgets on demand
 // whatever no program has synced. Two layers of cache would stand between a real program and a real disk; killing
 // processes takes neither away, and this does.
 //
@@ -29,14 +29,13 @@ namespace chamber {
 // The memory that this process's disks have taken, in bytes; what a file gives back is kept for the next. Any thread.
 [[nodiscard]] std::uint64_t held_by_disks();
 
-// Half of the machine's memory, as for tmpfs.
-[[nodiscard]] std::uint64_t usual_capacity();
-
 // Any thread, but not one that a program on the disk waits for.
 class Disk {
  public:
-  // Mounts an empty one at `place`, a folder, in the mount namespace of the calling thread.
-  static Result<std::unique_ptr<Disk>> mount(const std::filesystem::path& place, const VolumeOptions& options);
+  // Mounts an empty one at `place`, a folder, in the mount namespace of the calling thread. What doesn't fit into its
+  // memory goes to the real disk of the folder `backing`, whose free space is its capacity.
+  static Result<std::unique_ptr<Disk>> mount(const std::filesystem::path& place, const std::filesystem::path& backing,
+                                             VolumeOptions options);
   virtual ~Disk() = default;
 
   // Everything that was written is durable: what the kernel's own write-back comes to in a while.
@@ -48,7 +47,7 @@ class Disk {
   // Writes a file of this size through the mount, and removes it. False when the write fails with ENOSPC.
   virtual Result<bool> has_room(std::uint64_t bytes, Deadline deadline) = 0;
   // To be called when no program that uses it lives any more. An error when what programs would see through the mount
-  // afterwards is not what the disk has: every name and every byte is compared.
+  // afterwards is not what the disk has: every name, every length and every page that was not synced is compared.
   virtual Result<PowerLoss> lose_power(const Survival& survival) = 0;
 };
 

@@ -65,6 +65,11 @@ void FileContent::Page::operator delete(void* page) noexcept {
   memory.pool.deallocate(page, sizeof(Page), alignof(Page));
 }
 
+void FileContent::Release::operator()(Page* page) const noexcept {
+  if (file != nullptr) return file->release(page->data());
+  std::default_delete<Page>()(page);
+}
+
 std::uint64_t FileContent::page_memory() {
   return page_memory_of_all().source.bytes();
 }
@@ -87,12 +92,28 @@ void FileContent::before_change(std::size_t index, bool whole) {
   const auto [place, first] = on_disk_.try_emplace(index);
   PagePtr& current = pages_[index];
   if (!first || !current) return;
-  if (whole) {
-    place->second = std::move(current);
-    return;
-  }
-  place->second = std::make_unique<Page>(*current);
+  place->second = std::move(current);
+  if (whole) return;
+  current = PagePtr(new Page(*place->second));
   ++held_;
+}
+
+Result<void> FileContent::move_out(std::size_t index, PageFile& file) {
+  const auto move = [&](PagePtr& page) -> Result<void> {
+    if (!page || page.get_deleter().file != nullptr) return {};
+    page = PagePtr(reinterpret_cast<Page*>(CHAMBER_TRY(file.store(*page))), Release{&file});
+    return {};
+  };
+  if (index < pages_.size()) CHAMBER_CHECK(move(pages_[index]));
+  const auto old = on_disk_.find(index);
+  return old == on_disk_.end() ? Result<void>() : move(old->second);
+}
+
+std::vector<std::size_t> FileContent::unsynced_pages() const {
+  std::vector<std::size_t> indexes;
+  indexes.reserve(on_disk_.size());
+  for (const auto& [index, page] : on_disk_) indexes.push_back(index);
+  return indexes;
 }
 
 std::uint64_t FileContent::pages_used() const {
@@ -111,7 +132,7 @@ std::uint64_t FileContent::pages_free(std::uint64_t offset, std::uint64_t length
 FileContent::Page& FileContent::page(std::size_t index) {
   PagePtr& current = pages_[index];
   if (!current) {
-    current = std::make_unique<Page>();
+    current = PagePtr(new Page());
     ++held_;
   }
   return *current;

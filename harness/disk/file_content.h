@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "harness/base/random.h"
+#include "harness/disk/page_file.h"
 #include "harness/disk/power_loss.h"
 
 namespace chamber {
 
-inline constexpr std::size_t kPageBytes = 4096;   // what the kernel writes back in one piece
 inline constexpr std::size_t kSectorBytes = 512;  // what a disk writes whole or not at all
 
 // Not thread-safe.
@@ -32,7 +32,7 @@ class FileContent {
   [[nodiscard]] static std::uint64_t page_memory();
 
   [[nodiscard]] std::uint64_t size() const { return size_; }
-  // Of the memory that it takes, in pages, the disk's old ones with them.
+  // Of the room that it takes, in pages, the disk's old ones with them.
   [[nodiscard]] std::size_t pages_held() const { return held_; }
 
   // Of what programs see: pages that are no zeros; and of the part [offset, offset + length) those that are.
@@ -47,6 +47,11 @@ class FileContent {
   // Zeros from `offset`, within the size.
   void clear(std::uint64_t offset, std::uint64_t length);
 
+  // Moves the page, and what the disk has of it, out of memory.
+  Result<void> move_out(std::size_t index, PageFile& file);
+
+  // The pages that a loss of power can change, in order.
+  [[nodiscard]] std::vector<std::size_t> unsynced_pages() const;
   void sync();
   // From now on it is what the disk has, and synced.
   // Adds to `loss` what became of its pages.
@@ -55,7 +60,11 @@ class FileContent {
   void count_unsynced(Unsynced& sum) const;
 
  private:
-  using PagePtr = std::unique_ptr<Page>;
+  struct Release {
+    PageFile* file;  // that has the page; null: it is in memory
+    void operator()(Page* page) const noexcept;
+  };
+  using PagePtr = std::unique_ptr<Page, Release>;
 
   // Keeps what the disk has of a page that is about to change; `whole` when nothing of it will be left.
   void before_change(std::size_t index, bool whole);

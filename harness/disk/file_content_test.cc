@@ -132,13 +132,35 @@ void step(Random& random, FileContent& file, Plain& plain) {
   }
 }
 
+TEST(FileContent, ALossOfPowerChangesOnlyUnsyncedPagesAndTheLength) {
+  for (std::uint64_t seed = 0; seed < 500; ++seed) {
+    Random random(seed);
+    FileContent file;
+    Plain plain;
+    for (int i = 0; i < 20; ++i) step(random, file, plain);
+    const std::vector<std::size_t> unsynced = file.unsynced_pages();
+    lose_power(file, {.share = seed % 2 == 0 ? 0 : 0.5, .seed = seed});
+    const std::string after = text_of(file);
+    plain.now.resize(after.size());
+    for (std::size_t index = 0; index < pages_in(after); ++index) {
+      if (std::ranges::binary_search(unsynced, index)) continue;
+      ASSERT_EQ(after.substr(index * kPageBytes, kPageBytes), plain.now.substr(index * kPageBytes, kPageBytes))
+          << "seed " << seed << ", page " << index;
+    }
+  }
+}
+
 TEST(FileContent, AgreesWithPlainBytes) {
+  const auto page_file = PageFile::create(testing::TempDir()).value();
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     Random random(seed);
     FileContent file;
     Plain plain;
     for (int i = 0; i < 100; ++i) {
       step(random, file, plain);
+      if (seed % 2 == 1) {
+        ASSERT_TRUE(file.move_out(random.below(8), *page_file));
+      }
       ASSERT_EQ(text_of(file), plain.now) << "seed " << seed << ", step " << i;
     }
     file.sync();

@@ -192,9 +192,9 @@ void do_create(fuse_req_t request, fuse_ino_t folder, const char* name, mode_t m
   }
 }
 
-void do_open(fuse_req_t request, fuse_ino_t, fuse_file_info* file) {
-  file->keep_cache = 1;
-  fuse_reply_open(request, file);
+// After this answer the kernel opens and closes files by itself, and keeps their pages (FUSE_CAP_NO_OPEN_SUPPORT).
+void do_open(fuse_req_t request, fuse_ino_t, fuse_file_info*) {
+  fuse_reply_err(request, ENOSYS);
 }
 
 void answer_read(fuse_req_t request, fuse_ino_t inode, std::size_t size, off_t offset) {

@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <cerrno>
 #include <ctime>
+#include <utility>
+
+#include "harness/base/log.h"
 
 namespace chamber {
 namespace {
@@ -24,7 +27,10 @@ tl::unexpected<int> no(int error) {
 
 }  // namespace
 
-Volume::Volume(const VolumeOptions& options) : capacity_pages_(options.capacity / kPageBytes) {
+Volume::Volume(const VolumeOptions& options)
+    : page_file_(options.page_file),
+      pages_in_memory_(options.pages_in_memory),
+      capacity_pages_(options.capacity / kPageBytes) {
   Inode root;
   const timespec time = wall_now();
   root.now = {S_IFDIR | options.mode, options.uid, options.gid, time, time, time};
@@ -276,7 +282,25 @@ Answer<void> Volume::write(InodeId file, std::uint64_t offset, std::span<const s
   // At worst each page that it touches is a new one, or has to be kept as the disk has it.
   const std::uint64_t touched = bytes.size() / kPageBytes + 2;
   damaged_.renew(file, offset, bytes.size());
-  return change_content(file, touched, [&](FileContent& content) { content.write(offset, bytes); });
+  auto written = change_content(file, touched, [&](FileContent& content) { content.write(offset, bytes); });
+  if (written && page_file_) keep_in_memory(file, offset, bytes.size());
+  return written;
+}
+
+void Volume::keep_in_memory(InodeId file, std::uint64_t offset, std::uint64_t length) {
+  for (std::size_t index = offset / kPageBytes; index * kPageBytes < offset + length; ++index) {
+    if (in_memory_.emplace(file, index).second) oldest_first_.emplace_back(file, index);
+  }
+  while (oldest_first_.size() > pages_in_memory_) {
+    const auto [inode, index] = oldest_first_.front();
+    Inode* const found = look(inode);
+    if (const auto moved = found != nullptr ? found->content.move_out(index, *page_file_) : Result<void>(); !moved) {
+      if (!std::exchange(could_not_store_, true)) log::warn("{}; it stays in memory", moved.error().message());
+      return;
+    }
+    in_memory_.erase(oldest_first_.front());
+    oldest_first_.pop_front();
+  }
 }
 
 Answer<void> Volume::resize(InodeId file, std::uint64_t size) {
@@ -427,6 +451,7 @@ Volume::Lost Volume::lose_power(const Survival& survival) {
   });
   used_pages_ = 0;
   for (auto& [id, inode] : inodes_) {
+    if (auto pages = inode.content.unsynced_pages(); !pages.empty()) lost.changed[id] = std::move(pages);
     inode.content.lose_power(survival, random, lost.loss);
     inode.now = inode.on_disk;
     used_pages_ += inode.content.pages_held();

@@ -1,4 +1,4 @@
-// A file system in memory that knows what of it a disk would have: the whole model of a power loss, without a kernel.
+// A file system that knows what of it a disk would have: the whole model of a power loss, without a kernel.
 //
 // What is durable when, is what XFS does, and ext4 with data=ordered at the least
 // (docs.kernel.org/filesystems/xfs, fsync(2)):
@@ -18,7 +18,9 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,6 +45,9 @@ struct VolumeOptions {
   uid_t uid = 0;                                     // who owns the root folder
   gid_t gid = 0;
   mode_t mode = 0700;
+  // Only the pages that were written last stay in memory, and the others go to the file. Without one all stay.
+  std::shared_ptr<PageFile> page_file = nullptr;
+  std::size_t pages_in_memory = 8192;
 };
 
 struct NewInode {
@@ -128,6 +133,7 @@ class Volume {
   struct Lost {
     PowerLoss loss;
     Stale stale;
+    std::map<InodeId, std::vector<std::size_t>> changed;  // the pages that were not synced, of each file with any
   };
   Lost lose_power(const Survival& survival = {});
 
@@ -196,6 +202,14 @@ class Volume {
   template <typename F>
   Answer<void> change_content(InodeId file, std::uint64_t pages, F change);
 
+  void keep_in_memory(InodeId file, std::uint64_t offset, std::uint64_t length);
+
+  std::shared_ptr<PageFile> page_file_;  // outlives the files
+  std::size_t pages_in_memory_;
+  using PageOfFile = std::pair<InodeId, std::size_t>;
+  std::set<PageOfFile> in_memory_;
+  std::deque<PageOfFile> oldest_first_;  // the same
+  bool could_not_store_ = false;
   std::map<InodeId, Inode> inodes_;
   std::deque<Operation> journal_;  // not durable yet
   InodeId next_inode_ = kRootFolder;

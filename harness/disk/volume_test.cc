@@ -1,5 +1,6 @@
 #include "harness/disk/volume.h"
 
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -339,6 +340,34 @@ TEST_F(VolumeTest, AFullDiskTakesWhatNeedsNoRoom) {
   EXPECT_EQ(volume_.free_pages(), 1U) << "of the two that were freed one is used";
   volume_.leave(std::nullopt);
   write(fresh, std::string(8 * kPageBytes, 'e'));
+}
+
+TEST(Volume, KeepsALargeFileOutOfMemoryAndStillLosesWhatWasNotSynced) {
+  Volume volume({.page_file = PageFile::create(testing::TempDir()).value(), .pages_in_memory = 16});
+  const InodeId log = *volume.make(kRootFolder, "audit.log", kFile);
+  constexpr std::size_t kPages = 20'000;
+  const auto fill = [&](std::size_t shift) {
+    for (std::size_t index = 0; index < kPages; ++index) {
+      const std::vector<std::byte> page(kPageBytes, static_cast<std::byte>(index + shift));
+      ASSERT_TRUE(volume.write(log, index * kPageBytes, page));
+    }
+  };
+  const std::uint64_t before = FileContent::page_memory();
+  fill(0);
+  ASSERT_TRUE(volume.sync(log));
+  fill(1);
+  EXPECT_LT(FileContent::page_memory() - before, kPages * kPageBytes / 10);
+  EXPECT_EQ(volume.lose_power().changed.at(log).size(), kPages);
+  for (std::size_t index = 0; index < kPages; ++index)
+    ASSERT_EQ(volume.read(log, index * kPageBytes, kPageBytes)->front().back(), static_cast<std::byte>(index));
+}
+
+TEST(Volume, KeepsPagesInMemoryWhenTheRealDiskIsFull) {
+  Volume volume(
+      {.page_file = std::make_shared<PageFile>(Fd(open("/dev/full", O_RDWR | O_CLOEXEC))), .pages_in_memory = 1});
+  const InodeId file = *volume.make(kRootFolder, "data", kFile);
+  ASSERT_TRUE(volume.write(file, 0, std::vector<std::byte>(3 * kPageBytes, std::byte{7})));
+  EXPECT_EQ(volume.read(file, 0, 1)->front().front(), std::byte{7});
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ double counted_rate(const Growth& growth, const language::Plan& plan) {
 
 bool is_in_memory(const Growth& growth, const language::Plan& plan, ServerData data) {
   if (growth.kept_as != "data") return growth.kept_as == "memory";
-  return data == ServerData::kInMemory || language::setting_of(plan, growth.component, "can_lose_power") == "true";
+  return data == ServerData::kInMemory && language::setting_of(plan, growth.component, "can_lose_power") != "true";
 }
 
 std::string room_text(double bytes) {

@@ -20,11 +20,13 @@ TEST(LongRun, TheEstimateFollowsTheTimeTheLoadAndThePlaceOfTheData) {
     return estimate_room(plan, data).value().needed;
   };
   const Room night = needed(chaos_load_for(8));
-  EXPECT_NEAR(night.disk / needed(chaos_load_for(4)).disk, 2, 0.1);
+  EXPECT_LT(night.memory, 6.0 * (1U << 30U));
+  EXPECT_NEAR(night.disk + needed(chaos_load_for(4)).disk, 2 * needed(chaos_load_for(6)).disk, night.disk / 100);
   EXPECT_GT(needed(chaos_load_for(8, {"load[0].rate=600/s"})).memory, 2 * night.memory);
-  EXPECT_LT(needed(chaos_load_for(8, {"stack.vault.audited=false"})).memory, night.memory);
-  const Room on_pods = needed(chaos_load_for(8, {"stack.vault.can_lose_power=false"}), ServerData::kOnDisk);
-  EXPECT_GT(on_pods.disk, needed(chaos_load_for(8), ServerData::kOnDisk).disk);
+  EXPECT_LT(needed(chaos_load_for(8, {"stack.vault.audited=false"})).disk, night.disk / 2);
+  EXPECT_GT(needed(chaos_load_for(8, {"stack.postgres.can_lose_power=false"})).memory, night.memory);
+  const Room on_pods = needed(chaos_load_for(8), ServerData::kOnDisk);
+  EXPECT_GT(on_pods.disk, night.disk);
   EXPECT_NEAR(on_pods.disk + on_pods.memory, night.disk + night.memory, 1);
   EXPECT_LT(needed(chaos_load_for(8), ServerData::kElsewhere).memory, night.memory / 2);
 }

@@ -73,7 +73,8 @@ Result<std::unique_ptr<Substrate>> open_kind(const Message& message, HostResourc
 
 Result<void> bind_kind_claims(const Message& message, HostResources& resources) {
   const nlohmann::json& request = message.body;
-  resources.volumes = CHAMBER_TRY(kind::serve_claims(request.at("cell"), request.at("nodes"), request.at("disks")));
+  resources.volumes = CHAMBER_TRY(
+      kind::serve_claims(request.at("cell"), resources.folder.path(), request.at("nodes"), request.at("disks")));
   return {};
 }
 
