@@ -268,12 +268,22 @@ void add_init_command(CLI::App& app, Arguments& a) {
   CLI::Option* const from =
       init->add_option("--from", a.init.from, "Find your platform in this repository, and write its platform file")
           ->type_name("FOLDER");
-  init->add_option("--charts", a.init.charts, "With --from: a directory with local copies of remote charts")
-      ->type_name("FOLDER")
-      ->needs(from);
+  CLI::Option* const cluster =
+      init->add_option("--from-cluster", a.init.from_cluster,
+                       "Copy your platform's manifests from this kubectl context, and write its platform file")
+          ->type_name("CONTEXT")
+          ->check([](const std::string& name) { return name.empty() ? "name a kubectl context" : ""; })
+          ->excludes(from);
+  init->add_option("--namespace", a.init.namespaces, "Copy this namespace (default: look in all that you may list)")
+      ->type_name("NAME")
+      ->needs(cluster);
+  init->add_flag("--force", a.init.force, "Refresh the copied manifests, and no other file")->needs(cluster);
+  init->add_option("--charts", a.init.charts, "With --from or --from-cluster: a directory with copies of remote charts")
+      ->type_name("FOLDER");
   init->add_option("--service", a.init.service, "Create the file and a first scenario for a service of your own")
       ->type_name("NAME")
-      ->excludes(from);
+      ->excludes(from)
+      ->excludes(cluster);
 }
 
 void add_run_command(CLI::App& app, Arguments& a) {

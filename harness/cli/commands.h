@@ -123,6 +123,9 @@ struct InitOptions {
   std::filesystem::path from = {};    // a repository in which to find the platform
   std::filesystem::path charts = {};  // a directory with local copies of its charts
   std::string service = {};           // the name of a service to begin
+  std::string from_cluster = {};      // the kubectl context of a cluster to copy
+  std::vector<std::string> namespaces = {};
+  bool force = false;  // refresh an existing copy
 };
 // Begins a team's own folder, .chamber, in the current one.
 int init_command(const InitOptions& options);

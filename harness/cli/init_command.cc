@@ -4,6 +4,9 @@
 #include <cstdlib>
 #include <regex>
 
+#include "fixtures/kubernetes/api/kubectl.h"
+#include "fixtures/kubernetes/copy/copy_files.h"
+#include "fixtures/kubernetes/sources/render/files.h"
 #include "fixtures/kubernetes/sources/survey/platform_text.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/file/validate.h"
@@ -79,39 +82,30 @@ Result<fs::path> folder_to_begin() {
   return folder;
 }
 
-// An existing platform file is replaced only if it is still the template.
-Result<void> init_platform(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
-  if (!options.charts.empty() && !fs::is_directory(options.charts)) {
-    return fail(ErrorKind::kInput, "--charts: {} is not a directory", options.charts.string());
-  }
-  const auto tools = CHAMBER_TRY(RenderTools::open(servers::Surroundings::of_process()));
-  kubernetes::Renderer& renderer = tools->renderer();
-  if (!options.charts.empty())
-    renderer.settings.charts[kubernetes::RenderSettings::kAnyChart] = fs::absolute(options.charts);
-  const auto on_step = [quiet = Deadline::in(kSurveyProgressEvery)](const std::string& step) mutable -> Result<void> {
+// Reports a step every few seconds, and ends the work when it is interrupted.
+std::function<Result<void>(const std::string&)> progress_of_init() {
+  return [quiet = Deadline::in(kSurveyProgressEvery)](const std::string& step) mutable -> Result<void> {
     if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
     if (!quiet.expired()) return {};
     std::fputs((step + "\n").c_str(), stderr);
     quiet = Deadline::in(kSurveyProgressEvery);
     return {};
   };
-  const auto survey =
-      kubernetes::survey_repository({options.from, folder, on_step}, known_components().recognisers, renderer);
-  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-  if (!survey) {
-    const std::string advice = stack_advice(options.from).value_or("");  // the survey has reported any bad path
-    if (advice.empty()) return tl::unexpected(survey.error());
-    return fail(survey.error().kind(), "{}\n\n{}", survey.error().message(), advice);
-  }
-  say(survey->text());
+}
+
+// An existing platform file is replaced only if it is still the template.
+Result<void> write_platform(const std::string& text, const fs::path& ready, const fs::path& folder) {
   const fs::path file = document::with_any_yaml_ending(folder / "platform.yaml");
-  const std::string text = kubernetes::rendering::platform_text(*survey, folder, options.charts);
   const auto body_of = [](const fs::path& path) {
     const std::string whole = document::read_text(path).value_or("");
     return whole.starts_with(kSchemaComment) ? whole.substr(whole.find('\n') + 1) : whole;
   };
   std::error_code error;
   if (fs::exists(file, error) && body_of(file) != body_of(ready / "platform.yaml")) {
+    if (body_of(file) == text) {
+      say(fmt::format("\n{} exists and was not changed. A new one would be the same.\n", shown(file)));
+      return {};
+    }
     say(fmt::format("\n{} exists and was not changed. A new one would be:\n\n{}", shown(file), text));
     return {};
   }
@@ -120,6 +114,46 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   CHAMBER_CHECK(write_new(file, CHAMBER_TRY(schema_line(file, "platform.json", folder)) + text));
   say(fmt::format("Next: chamber doctor --on {} --no-cluster\n", shown(file)));
   return {};
+}
+
+Result<void> init_platform(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
+  const auto tools = CHAMBER_TRY(RenderTools::open(servers::Surroundings::of_process()));
+  kubernetes::Renderer& renderer = tools->renderer();
+  if (!options.charts.empty())
+    renderer.settings.charts[kubernetes::RenderSettings::kAnyChart] = fs::absolute(options.charts);
+  const auto survey = kubernetes::survey_repository({options.from, folder, progress_of_init()},
+                                                    known_components().recognisers, renderer);
+  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
+  if (!survey) {
+    const std::string advice = stack_advice(options.from).value_or("");  // the survey has reported any bad path
+    if (advice.empty()) return tl::unexpected(survey.error());
+    return fail(survey.error().kind(), "{}\n\n{}", survey.error().message(), advice);
+  }
+  say(survey->text());
+  return write_platform(kubernetes::rendering::platform_text(*survey, folder, options.charts), ready, folder);
+}
+
+Result<void> init_copy(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
+  const fs::path directory = folder / kubernetes::kCopyDirectory;
+  if (!options.force && !CHAMBER_TRY(kubernetes::copied_files(directory)).empty())
+    return fail(ErrorKind::kInput, "{} has a copy already; add --force to refresh it", shown(directory));
+  const kubernetes::Kubectl kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(options.from_cluster));
+  const auto copy = kubernetes::copy_cluster(*kubectl.objects(), known_components().recognisers,
+                                             {options.namespaces, progress_of_init()});
+  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
+  if (!copy) return tl::unexpected(copy.error());
+  say(copy->text());
+  const std::vector<fs::path> kept = CHAMBER_TRY(kubernetes::write_copy(*copy, directory));
+  for (const fs::path& file : kept) say(fmt::format("{:10}{}, which is yours\n", "kept", shown(file)));
+  say(fmt::format(
+      "\nCopied {} objects to {}. Read the files before you commit them: chamber finds a secret only by its name or "
+      "form.\n",
+      copy->objects.size() - kept.size(), shown(directory)));
+  namespace rendering = kubernetes::rendering;
+  const std::string charts =
+      options.charts.empty() ? ""
+                             : rendering::path_from(rendering::resolved(folder), rendering::resolved(options.charts));
+  return write_platform(kubernetes::platform_text_of(*copy, charts), ready, folder);
 }
 
 // `api` as in the template, unless an existing service file has only other workloads.
@@ -157,11 +191,17 @@ Result<void> init(const InitOptions& options) {
   if (!options.ci.empty() && options.ci != "github" && options.ci != "gitlab") {
     return fail(ErrorKind::kInput, "--ci is '{}'; use github or gitlab", options.ci);
   }
+  const bool finds_platform = !options.from.empty() || !options.from_cluster.empty();
+  if (!options.charts.empty() && !finds_platform)
+    return fail(ErrorKind::kInput, "--charts requires --from or --from-cluster");
+  if (!options.charts.empty() && !fs::is_directory(options.charts))
+    return fail(ErrorKind::kInput, "--charts: {} is not a directory", options.charts.string());
   const fs::path ready = home_folder() / "ci/init";
   const fs::path folder = CHAMBER_TRY(folder_to_begin());
   if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, ready, folder));
+  if (!options.from_cluster.empty()) CHAMBER_CHECK(init_copy(options, ready, folder));
   if (!options.service.empty()) CHAMBER_CHECK(init_service(options.service, ready, folder));
-  if ((!options.from.empty() || !options.service.empty()) && options.ci.empty()) return {};
+  if ((finds_platform || !options.service.empty()) && options.ci.empty()) return {};
   for (const char* const file : {"scenarios/ours/our-vault-fails-over.yaml", "matrix/quick.yaml", "matrix/nightly.yaml",
                                  "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {
     CHAMBER_CHECK(copy_new(ready / file, folder / file, folder));

@@ -85,6 +85,54 @@ TEST_F(TestClusterChanges, AnIncompletePlatformIsFilledInAndServes) {
   }
 }
 
+TEST_F(TestClusterChanges, ACopyServesAndCannotReachWhatItsOriginalDoes) {
+  make_outside();
+  const int port = listen_at(kOutside);
+  write("unsealer.yaml", fmt::format(R"(
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: unseal-alarm}}
+spec:
+  selector: {{matchLabels: {{app: alarm}}}}
+  template:
+    metadata: {{labels: {{app: alarm}}}}
+    spec:
+      containers: [{{name: alarm, image: 'registry.invalid/vault:1', command: [sleep, '9999'], env: [{{name: WEBHOOK, value: '{} {}'}}]}}]
+)",
+                                     kOutside, port));
+  const Ended original = up(fmt::format(
+      "  - {{manifests: unsealer.yaml, namespace: team}}\nkubernetes: {{nodes: 1}}\nallow_egress: ['{}:{}']\n",
+      kOutside, port));
+  ASSERT_EQ(original.code, 0) << original.err;
+  const auto reached = [&] {
+    kubectl({"rollout", "status", "--timeout=90s", "deployment/unseal-alarm"});
+    return kubectl(
+        {"exec", "deployment/unseal-alarm", "--", "sh", "-c",
+         "nc -w 2 $WEBHOOK -e true 2>/dev/null && echo -n 'webhook '; nc -w 2 safe 8200 -e true && echo -n vault"});
+  };
+  EXPECT_EQ(reached(), "webhook vault");
+  kubectl({"create", "serviceaccount", "viewer"});
+  kubectl({"create", "rolebinding", "viewer", "--clusterrole=view", "--serviceaccount=team:viewer"});
+  nlohmann::json login = nlohmann::json::parse(kubectl({"config", "view", "--raw", "-o", "json"}));
+  const std::string token = kubectl({"create", "token", "viewer"});
+  login["users"][0]["user"] = {{"token", token.substr(0, token.find('\n'))}};
+  environment_["KUBECONFIG"] = write("viewer.json", login.dump());
+  environment_["KUBECACHEDIR"] = root_ / "others";
+  environment_["CHAMBER_PROJECT"] = root_ / "project";
+  environment_["PATH"] += ":" + fs::path(images_.kubectl).parent_path().string();
+  fs::create_directory(root_ / "project");
+  const Ended copied = chamber({"init", "--from-cluster", login.at("current-context"), "--namespace", "team"});
+  ASSERT_EQ(copied.code, 0) << copied.err;
+  const fs::path cell = only_folder();
+  ASSERT_EQ(chamber({"down", cell.filename()}).code, 0);
+  fs::remove_all(cell);
+  const fs::path platform =
+      write("project/platform.yaml", text_of(root_ / "project/platform.yaml") + "kubernetes: {nodes: 1}\n");
+  const Ended copy = chamber({"up", "--set", "stack={vault: 1}", "--on", platform});
+  ASSERT_EQ(copy.code, 0) << copy.err;
+  EXPECT_EQ(reached(), "vault");
+}
+
 TEST_F(TestClusterChanges, PodsReachOnlyTheAllowedDestinationsEvenAfterTheirNodeRestarts) {
   make_outside();
   const int allowed = listen_at(kOutside);

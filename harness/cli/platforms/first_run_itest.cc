@@ -161,6 +161,17 @@ TEST_F(FirstRun, TheLoginSecretComesWithItsServer) {
   EXPECT_THAT(diagnosis(), offers("identity-killed-and-back"));
 }
 
+TEST_F(FirstRun, AZitadelWithoutATokenGetsOne) {
+  init("zitadel-without-a-token");
+  EXPECT_THAT(diagnosis(), AllOf(ContainsRegex("changed [^\n]*creates a token for an administrator"),
+                                 Not(HasSubstr("Machine.Pat")), offers("identity-node-killed")));
+}
+
+TEST_F(FirstRun, ZitadelGetsThePasswordOfItsDatabase) {
+  init("database-password-in-another-secret");
+  EXPECT_THAT(diagnosis(), ContainsRegex("changed [^\n]*ADMIN_[*] is the administrator's login of accounts.sso.svc"));
+}
+
 TEST_F(FirstRun, ZitadelsOwnerMayBeRenamedAndItsTokenExpired) {
   init("zitadel-chart");
   edit("all.yaml", "iam-admin-pat", "robot-pat");

@@ -77,8 +77,8 @@ Result<kubernetes::Preparation> prepared(const kubernetes::PlatformFile& platfor
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was being rendered");
   if (!sources) return tl::unexpected(sources.error());
   if (edit) edit(*sources);
-  kubernetes::Preparation preparation =
-      CHAMBER_TRY(kubernetes::prepare(*std::move(sources), platform.fill_in, known_components().recognisers));
+  kubernetes::Preparation preparation = CHAMBER_TRY(
+      kubernetes::prepare(*std::move(sources), platform.fill_in, known_components().recognisers, platform.hints));
   put_before(tools->renderer().changes, preparation.changes);
   put_before(tools->renderer().warnings, preparation.problems);
   return preparation;
