@@ -158,7 +158,7 @@ TEST_F(StatedChoices, AComposeFileGetsABuiltInStack) {
   EXPECT_THAT(described_stack(out), HasSubstr("synchronous_commit"));
   put("compose.yaml",
       "services: {db: {image: postgres, volumes: ['./conf:/etc/db']}, load: {image: postgres, entrypoint: psql}}");
-  put("conf/postgresql.conf", "work_mem = '16MB'  # ours\nport = 6000\n#fsync = off\n");
+  put("conf/postgresql.conf", "work_mem = '16MB'  # ours\nport = 6000\n99999999999 = {{ a }}\n#fsync = off\n");
   EXPECT_THAT(init("", 2), AllOf(HasSubstr("postgres: {nodes: 1, parameters: {work_mem: 16MB}}"),
                                  HasSubstr("postgres.parameters.port")));
 }

@@ -61,7 +61,10 @@ class StackDraft {
       return;
     }
     const nlohmann::json before = stack_;
-    stack_[place] = value;
+    // Not `stack_[place]`, which makes a list for a key that is a number.
+    nlohmann::json patch = value;
+    for (auto up = place; !up.empty(); up.pop_back()) patch = nlohmann::json::object({{up.back(), patch}});
+    stack_.merge_patch(patch);
     if (!value.is_null() && !value.is_array() &&
         language::make_plan({.file = "ours/our-stack.yaml", .text = text(""), .scenarios = catalogue_.folders()},
                             reader_))
