@@ -191,6 +191,22 @@ TEST(Answer, LostWritesComeBeforeTheStaleReadsThatFollowFromThem) {
   EXPECT_EQ(answer_of(report).command, "chamber run shop --set stack.postgres.replication=synchronous");
 }
 
+TEST(Answer, TheLikelyCauseOfAServicesLossIsItsOwnErrorAndTheFaultOfThatTime) {
+  const History history = appends_with(3, 0);
+  Report report = judged_report(history, {acks_checked(history)});
+  const Violation& lost = report.verdict.results.at(0).violations.at(0);
+  report.timeline.faults = {{"partition shop-0", seconds(*lost.from), seconds(*lost.until) + 1, true, "", "partition"},
+                            {"kill shop-0", seconds(*lost.until) + 2, 20, true, "", "kill"}};
+  EXPECT_THAT(answer_line(report, "Likely cause"),
+              StartsWith("All the lost writes were sent during \"partition shop-0\""));
+  report.timeline.faults[0].start_s = seconds(*lost.until) + 0.5;
+  EXPECT_THAT(answer_line(report, "Likely cause"), HasSubstr("only in the memory of a process"));
+  report.logs.lines = {{1, "postgres-0.patroni", "2027-01-04 10:00:00 ERROR: no leader", true, 90},
+                       {1, "shop-0.shop", "2027-01-04 10:00:00 ERROR: queue is full", true, 40}};
+  EXPECT_THAT(answer_line(report, "Likely cause"),
+              AllOf(StartsWith("shop-0 logged"), HasSubstr("queue is full\" 40 times")));
+}
+
 TEST(Answer, ClaimsNothingAboutDataThatWasNotVerified) {
   History history = appends_with(3, 0);
   EXPECT_THAT(answer_line(judged_report(history, {outage_checked(history, 10)}), "Data"), HasSubstr("did not check"));

@@ -10,6 +10,7 @@
 #include "chaos/fault.h"
 #include "fixtures/platform/component_file.h"
 #include "harness/base/log.h"
+#include "harness/cell/target_list.h"
 #include "reports/answer/observations.h"
 #include "reports/format/figures.h"
 #include "reports/run/known_defects.h"
@@ -61,6 +62,24 @@ LossTriggers triggers_of(const Report& report, const Symptom& loss) {
       found.failover = true;
   }
   return found;
+}
+
+// The fault during which all the lost writes of a team's service were sent. Null without one. A fault that stops the
+// service itself does not count, because what it loses came before it.
+const FaultSpan* coinciding_fault(const Report& report, const Symptom& loss) {
+  constexpr double kInFlightS = 0.5;
+  constexpr double kReconnectS = 3;
+  const Violation& lost = *loss.violation;
+  const std::string service = teams_service_of(*loss.check);
+  if (service.empty() || !lost.from || !lost.until) return nullptr;
+  const auto found = std::ranges::find_if(report.timeline.faults, [&](const FaultSpan& fault) {
+    const bool stops_it =
+        effects_of(fault.kind).ends_processes && std::ranges::count(fault.nodes, service, component_named_by) > 0;
+    return !stops_it && seconds(*lost.from) >= fault.start_s - kInFlightS && seconds(*lost.until) > fault.start_s &&
+           seconds(*lost.from) <= fault.end_s.value_or(fault.start_s) &&
+           seconds(*lost.until) <= fault.end_s.value_or(fault.start_s) + kReconnectS;
+  });
+  return found == report.timeline.faults.end() ? nullptr : &*found;
 }
 
 // The stack's own setting, where one explains the loss.
@@ -136,6 +155,13 @@ std::string failover_warning(const RunRecord& record, const std::string& workloa
 
 }  // namespace
 
+std::string teams_service_of(const CheckResult& check) {
+  const std::string workload = check.subject();
+  const std::string name = workload.substr(0, workload.find('.'));
+  const auto* const component = language::standard_vocabulary().component(name);
+  return name != workload && (component == nullptr || component->declaration) ? name : "";
+}
+
 std::string loss_details(const Symptom& loss) {
   const CheckResult& check = *loss.check;
   const Violation& lost = *loss.violation;
@@ -174,6 +200,13 @@ LossAdvice loss_advice(const Report& report, const Symptom& loss) {
   }
   if (LossAdvice own = advice_of_component(report, subject_of_check(*loss.check), triggers); !own.cause.empty())
     return own;
+  if (const FaultSpan* const fault = coinciding_fault(report, loss)) {
+    return {
+        fmt::format("All the lost writes were sent during \"{}\", so the service acknowledges writes that it has not "
+                    "stored then.",
+                    fault->name),
+        "Check what the service does when a write fails or times out, and anything that queues writes."};
+  }
   if (triggers.power_loss) {
     return {"A write is acknowledged before it is synced to disk, and the power loss discarded it.",
             "Check the fsync settings, and anything that buffers writes."};

@@ -9,6 +9,9 @@
 
 namespace chamber {
 
+// The component of the check's workload if it is a team's service, and otherwise empty. This takes any check.
+[[nodiscard]] std::string teams_service_of(const CheckResult& check);
+
 // How many of how many, when they were written, and how many of them are excused.
 [[nodiscard]] std::string loss_details(const Symptom& loss);
 // On a running platform, the warning about other clients' data. Otherwise empty.

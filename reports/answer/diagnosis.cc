@@ -18,6 +18,7 @@
 #include "reports/format/figures.h"
 #include "reports/outage/advice.h"
 #include "reports/run/known_defects.h"
+#include "reports/run/log_line.h"
 
 namespace chamber {
 namespace {
@@ -116,6 +117,21 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   return diagnosis;
 }
 
+// The error that a team's service logged most often around its failure. Empty if it repeated none.
+std::string own_error_sentence(const Report& report, const Symptom& symptom) {
+  constexpr std::size_t kLeastRepetitions = 5;
+  const std::string service = teams_service_of(*symptom.check);
+  const ServerLogs::Line* most = nullptr;
+  for (const ServerLogs::Line& line : report.logs.lines) {
+    const bool is_own = !service.empty() && line.source.starts_with(service + "-");
+    if (is_own && line.is_warning && line.count >= (most == nullptr ? kLeastRepetitions : most->count + 1))
+      most = &line;
+  }
+  if (most == nullptr) return "";
+  return fmt::format("{} logged \"{}\" {} times.", most->source.substr(0, most->source.find('.')),
+                     warning_message(most->text), most->count);
+}
+
 RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion) {
   const std::vector<Symptom> symptoms = symptoms_of(report.verdict);
   if (symptoms.empty()) {
@@ -128,6 +144,10 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
   }
   const Symptom& gravest = symptoms.front();
   RunDiagnosis diagnosis = diagnose_symptom(report, gravest);
+  if (std::string own = own_error_sentence(report, gravest); !own.empty()) {
+    add_sentence(own, diagnosis.cause);
+    diagnosis.cause = std::move(own);
+  }
   if (diagnosis.next.empty()) {
     diagnosis.next =
         fmt::format("Read the evidence of \"{}\", then the server logs of that time.", gravest.check->check);
