@@ -50,7 +50,39 @@ bool holds_search(const fs::path& directory) {
   return fs::is_regular_file(directory / kSearchFile, problem);
 }
 
+Result<void> remove_numbered_except(const fs::path& directory, const std::set<int>& kept) {
+  const auto is_obsolete = [&](const fs::path& entry) {
+    const auto number = document::parse_integer(entry.stem().string());
+    return number && !kept.contains(static_cast<int>(*number));
+  };
+  if (std::ranges::none_of(CHAMBER_TRY(entries_of(directory)), is_obsolete)) return {};
+  // A cell ends a moment after the process that started it.
+  CHAMBER_CHECK(eventually({"the cells to end", Deadline::in(std::chrono::minutes(1))}, [&]() -> Result<void> {
+    for (const RunEntry& run : CHAMBER_TRY(list_runs(directory))) {
+      if (run.state == RunState::kLive && is_obsolete(run.path))
+        return fail(ErrorKind::kUnavailable, "{} is running", run.path.string());
+    }
+    return {};
+  }));
+  CHAMBER_TRY(reap(directory, kind::remove_outside()));
+  for (const fs::path& entry : CHAMBER_TRY(entries_of(directory))) {
+    std::error_code problem;
+    if (is_obsolete(entry)) fs::remove_all(entry, problem);
+    if (problem) return fail_errno(problem.value(), "removing {}", entry.string());
+  }
+  return {};
+}
+
 }  // namespace
+
+std::string cell_path(int number) {
+  return fmt::format("cells/{}", number);
+}
+
+std::string Directory::digest_in(const fs::path& path) {
+  const Result<SearchFile> stored = read_stored(path / kSearchFile, search_file_shape());
+  return stored ? stored->digest : "";
+}
 
 std::string run_path(int number) {
   return fmt::format("runs/{}", number);
@@ -70,7 +102,7 @@ Result<Directory> Directory::open(const Request& request) {
     return fail(ErrorKind::kInput, "another search is running in {}; use another --out", name);
   CHAMBER_CHECK(fs::exists(directory.path_ / kSearchFile, problem) ? directory.resume(request)
                                                                    : directory.begin(request));
-  for (const char* const part : {"trials", "runs", "findings"}) {
+  for (const char* const part : {"trials", "runs", "cells", "findings"}) {
     fs::create_directory(directory.path_ / part, problem);
     if (problem) return fail_errno(problem.value(), "creating {}", (directory.path_ / part).string());
   }
@@ -102,8 +134,11 @@ Result<Records> Directory::read_records(const Space& space) const {
     if (file.extension() != ".json") continue;
     Record record = CHAMBER_TRY(read_stored(file, record_shape()));
     const auto is_known = [&](const Step& step) { return space.moves.contains(step.move); };
+    const auto is_variant = [&](const std::string& name) {
+      return std::ranges::count(space.variants, name, &Variant::name) > 0;
+    };
     if (file.stem() != std::to_string(record.number) || !std::ranges::all_of(record.trial.faults, is_known) ||
-        std::ranges::count(space.variants, record.trial.variant, &Variant::name) == 0)
+        !std::ranges::all_of(parts_of_variant(record.trial.variant), is_variant))
       return fail(ErrorKind::kInput, "{} is not a trial of this search; remove it", file.string());
     records.push_back(std::move(record));
   }
@@ -116,26 +151,10 @@ Result<void> Directory::add(const Record& record) const {
   return write_whole(path_ / fmt::format("trials/{}.json", record.number), text + "\n");
 }
 
-Result<void> Directory::remove_runs_except(const std::set<int>& kept) const {
-  const auto is_obsolete = [&](const fs::path& entry) {
-    const auto number = document::parse_integer(entry.stem().string());
-    return number && !kept.contains(static_cast<int>(*number));
-  };
-  // A cell ends a moment after the process that started it.
-  CHAMBER_CHECK(eventually({"the cells to end", Deadline::in(std::chrono::minutes(1))}, [&]() -> Result<void> {
-    for (const RunEntry& run : CHAMBER_TRY(list_runs(path_ / "runs"))) {
-      if (run.state == RunState::kLive && is_obsolete(run.path))
-        return fail(ErrorKind::kUnavailable, "{} is running", run.path.string());
-    }
-    return {};
-  }));
-  CHAMBER_TRY(reap(path_ / "runs", kind::remove_outside()));
-  for (const fs::path& entry : CHAMBER_TRY(entries_of(path_ / "runs"))) {
-    std::error_code problem;
-    if (is_obsolete(entry)) fs::remove_all(entry, problem);
-    if (problem) return fail_errno(problem.value(), "removing {}", entry.string());
-  }
-  return {};
+Result<void> Directory::remove_all_except(const std::set<int>& runs, const std::set<int>& cells) const {
+  // First, because a cell writes into the directory of its run.
+  CHAMBER_CHECK(remove_numbered_except(path_ / "cells", cells));
+  return remove_numbered_except(path_ / "runs", runs);
 }
 
 }  // namespace chamber::explore

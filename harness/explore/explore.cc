@@ -24,6 +24,7 @@ namespace chamber::explore {
 namespace {
 
 constexpr int kMostShards = 64;
+constexpr int kLeastCells = 2;
 constexpr std::size_t kMostPlanned = 100;
 
 Result<Duration> search_length(const std::string& text) {
@@ -39,7 +40,7 @@ Result<language::Plan> baseline_plan(const Space& space) {
   return language::make_plan({.file = "explore.yaml", .text = text}, *space.reader);
 }
 
-Result<Space> space_on_this_machine(const Options& options) {
+Result<Space> space_on_this_machine(const Options& options, bool keeps_runbook) {
   const Target target = CHAMBER_TRY(Target::parse(options.on));
   const Capabilities machine = target.machine();
   SpaceRequest request{
@@ -48,6 +49,7 @@ Result<Space> space_on_this_machine(const Options& options) {
       .overrides = options.overrides,
       .vary = options.vary,
       .known_defects = !options.no_known_defects,
+      .keeps_runbook = keeps_runbook,
       .why_impossible = [&](const language::FaultSpec& fault) { return language::unmet_requirement(fault, machine); }};
   Space space = CHAMBER_TRY(make_space(request));
   const language::Plan plan = CHAMBER_TRY(baseline_plan(space));
@@ -84,11 +86,22 @@ Answer first_trials(const Space& space, const Options& options, Duration length)
   Records records;
   std::string text = fmt::format("The first trials of seed {}, without those that events add:\n", planning.seed);
   document::Json json = document::Json::array();
-  for (Duration left = length * options.jobs; left > Duration::zero() && records.size() < kMostPlanned;) {
-    const std::optional<Record> next = next_trial(space, planning, records, {});
+  TablePlanner planner(space, planning);
+  std::optional<Record> cell;
+  for (Duration left = length * options.jobs.value_or(kLeastCells);
+       left > Duration::zero() && records.size() < kMostPlanned;) {
+    const bool is_used_up =
+        space.is_runbook() || (cell && std::ranges::count(records, cell->cell, &Record::cell) >= kTrialsOfCell);
+    std::optional<Record> next = cell && !is_used_up ? planner.next({&*cell}, records, {}) : std::nullopt;
+    if (!next) next = cell = planner.next({}, records, {});
     if (!next) break;
+    if (cell->cell == 0) {
+      cell->cell = static_cast<int>(records.size()) + 1;
+      cell->equipment.merge(standard_equipment(space));
+    }
+    next->cell = cell->cell;
     records.push_back(*next);
-    left -= next->trial.duration();
+    left -= load_length(space, next->trial);
     text += fmt::format("{:>4}  {:<9}{}\n", records.size(), name_of(next->stage), next->trial.text());
     json.push_back({{"stage", name_of(next->stage)}, {"plan", trial_shape().write(next->trial)}});
   }
@@ -112,11 +125,12 @@ class Exploration {
         "exploring {} for {} with seed {}: {}, {} faults and actions; results in {}", space_.focus, options_.length,
         directory_.seed(), plural(space_.variants.size(), "variant"), space_.moves.size(), directory_.path().string()));
     if (!records_.empty()) progress_.line("resuming after " + plural(records_.size(), "run"));
-    const SearchOptions searching{.planning = {directory_.seed(), options_.shard, options_.shards},
-                                  .length = length,
-                                  .cells = static_cast<std::size_t>(options_.jobs),
+    const SearchOptions searching{.length = length,
+                                  .cells = static_cast<std::size_t>(options_.jobs.value_or(kLeastCells)),
+                                  .adds_cells = !options_.jobs,
                                   .on_trial = std::bind_front(&Exploration::trial_ended, this)};
-    const Result<void> searched = search(space_, searching, runner_, records_);
+    TablePlanner planner(space_, {directory_.seed(), options_.shard, options_.shards});
+    const Result<void> searched = search(space_, searching, planner, runner_, records_);
     CHAMBER_CHECK(runner_.kill_all());
     CHAMBER_CHECK(publish(summary_.findings));
     CHAMBER_CHECK(searched);
@@ -131,18 +145,22 @@ class Exploration {
     progress_.line(fmt::format("trial {} ({}{}) {}: {}", record.number, name_of(record.stage), of,
                                name_of(record.result.ending), record.trial.text()));
     if (!record.result.why.empty()) progress_.line("  " + escape_terminal(record.result.why));
+    for (const std::string& step : record.result.failed_steps) progress_.line("  " + escape_terminal(step));
     for (const Finding& finding : findings) {
       const auto before = std::ranges::find(summary_.findings, finding.name, &Finding::name);
-      if (finding.standing == Standing::kConfirmed && before != summary_.findings.end() &&
-          before->standing != finding.standing)
+      const bool is_new = before == summary_.findings.end();
+      if (is_new) {
+        progress_.line(fmt::format("{}: {}", finding.is_proven ? "finding" : "candidate",
+                                   (directory_.path() / scenario_path(finding)).string()));
+      } else if (finding.standing == Standing::kConfirmed && before->standing != finding.standing) {
         progress_.line("confirmed: " + finding.name);
+      }
     }
     return publish(findings);
   }
 
   Result<void> write_findings(const std::filesystem::path& below) const {
     for (const Finding& finding : summary_.findings) {
-      if (scenario_path(finding).empty()) continue;
       const std::filesystem::path file = below / scenario_path(finding);
       std::error_code reported_by_the_write;
       std::filesystem::create_directory(file.parent_path(), reported_by_the_write);
@@ -156,7 +174,7 @@ class Exploration {
     for (const Finding& finding : summary_.findings) {
       const std::string file = scenario_path(finding);
       std::error_code problem;
-      if (file.empty() || !std::filesystem::exists(file, problem)) continue;
+      if (!std::filesystem::exists(file, problem)) continue;
       if (CHAMBER_TRY(document::read_text(file)) != CHAMBER_TRY(finding_file(space_, finding)))
         return fail(ErrorKind::kInput, "{} is there already, so no finding was copied to this directory", file);
     }
@@ -167,7 +185,7 @@ class Exploration {
   Result<void> remove_files_of_withdrawn(const std::vector<Finding>& findings) const {
     for (const Finding& earlier : summary_.findings) {
       const std::string file = scenario_path(earlier);
-      if (file.empty() || std::ranges::count(findings, file, scenario_path) > 0) continue;
+      if (std::ranges::count(findings, file, scenario_path) > 0) continue;
       std::error_code problem;
       std::filesystem::remove(directory_.path() / file, problem);
       if (problem) return fail_errno(problem.value(), "removing {}", file);
@@ -188,7 +206,7 @@ class Exploration {
     CHAMBER_CHECK(write_whole(directory_.path() / kJunitFile, summary_junit(summary_), {.synced = false}));
     std::set<int> kept = runner_.running();
     kept.insert(summary_.kept.begin(), summary_.kept.end());
-    return directory_.remove_runs_except(kept);
+    return directory_.remove_all_except(kept, runner_.cells());
   }
 
   Answer answer() {
@@ -199,10 +217,7 @@ class Exploration {
     }
     const int code = interrupted() ? exit_code_of(ErrorKind::kInterrupted) : exit_code(summary_.verdict);
     if (options_.common.json) return {code, summary_json(summary_)};
-    std::string command = "chamber";
-    for (const auto& [name, path] : options_.common.servers)
-      command += " --server " + shell_word(name + "=" + path.string());
-    return {code, fmt::format("{}report: {}\n", summary_text(summary_, command + " run", findings_below),
+    return {code, fmt::format("{}report: {}\n", summary_text(summary_, run_command_of(options_.common), findings_below),
                               (directory_.path() / kHtmlFile).string())};
   }
 
@@ -221,15 +236,21 @@ Result<Answer> explore(const Options& options) {
   const Instant begin = now();
   if (options.on != kLocal) {
     return fail(ErrorKind::kInput,
-                "explore runs only on local, because each trial needs a new cell within seconds; remove --on, or use "
+                "explore runs only on local, because it needs new cells within seconds; remove --on, or use "
                 "`chamber chaos`");
   }
   if (options.shards > kMostShards)
     return fail(ErrorKind::kInput, "--shard names {} shards; use at most {}", options.shards, kMostShards);
   const Duration length = CHAMBER_TRY(search_length(options.length));
-  const Space space = CHAMBER_TRY(space_on_this_machine(options));
+  Space space = CHAMBER_TRY(space_on_this_machine(options, true));
   if (options.plan_only) return first_trials(space, options, length);
-  const std::string digest = CHAMBER_TRY(digest_of(space, options));
+  std::string digest = CHAMBER_TRY(digest_of(space, options));
+  // Before 0.8.0, the search of a runbook had only its stack and load.
+  if (const std::string stored = options.resume ? Directory::digest_in(options.out) : "";
+      space.is_runbook() && !stored.empty() && stored != digest) {
+    space = CHAMBER_TRY(space_on_this_machine(options, false));
+    digest = CHAMBER_TRY(digest_of(space, options));
+  }
   const auto out = options.out.empty() ? new_run_path(options.common.runs, "explore-" + space.focus) : options.out;
   const Directory::Request request{out, digest, options.seed, options.resume};
   const Directory directory = CHAMBER_TRY(Directory::open(request));

@@ -22,7 +22,7 @@ struct Options {
   std::optional<std::uint64_t> seed;
   std::optional<bool> vary;
   bool no_known_defects = false;
-  int jobs = 2;
+  std::optional<int> jobs;  // none: as many as the CPUs allow
   int shard = 1;
   int shards = 1;
   std::filesystem::path out;  // empty: a new directory below the runs, and a copy of the findings in the current one

@@ -167,7 +167,7 @@ TEST(OneAnswer, EveryReaderOfARunAgreesAboutItsData) {
     EXPECT_EQ(trial.ending == Ending::kPassed, row.judgement == kPass);
     const Records records{
         {.number = 7, .stage = Stage::kSingle, .trial = {.faults = {{"kill postgres.primary"}}}, .result = trial}};
-    const Summary search = summarise(space, records, {});
+    const Summary search = summarise(space, records, findings_of(space, records));
     const std::string shown = summary_text(search, "chamber run", "out");
     EXPECT_EQ(shown.find("lost") < shown.find('\n'), row.state == kLost) << shown;
     EXPECT_EQ(search.kept.empty(), row.judgement == kPass && row.state != kLost);

@@ -20,10 +20,11 @@ const document::Shape<Stage>& stage_shape() {
       "a stage", {{"baseline", Stage::kBaseline, "A variant without a fault."},
                   {"single", Stage::kSingle, "One fault or action."},
                   {"pair", Stage::kPair, "Faults that overlap or follow each other."},
-                  {"event", Stage::kEvent, "An earlier trial, and a fault at one of its events."},
-                  {"flow", Stage::kFlow, "An action while a connection is cut."},
+                  {"event", Stage::kEvent, "An earlier trial or a runbook, and a fault at one of its events."},
+                  {"flow", Stage::kFlow, "An action while a connection is cut, or a node is away."},
                   {"random", Stage::kRandom, "Random faults at random times."},
                   {"confirm", Stage::kConfirm, "A candidate again, with no other cell running."},
+                  {"repeat", Stage::kRepeat, "A candidate again in a new cell, beside other cells."},
                   {"shrink", Stage::kShrink, "A finding with fewer faults."},
                   {"setting", Stage::kSetting, "A finding with one setting at its default."},
                   {"upstream", Stage::kUpstream, "A finding with upstream's timeouts."}});
@@ -63,7 +64,8 @@ document::Shape<TrialResult> trial_result_shape() {
       .required("known", &TrialResult::explained, document::texts(), "Known defects and documented behaviours.")
       .required("events", &TrialResult::events, document::many(event), "")
       .required("versions", &TrialResult::versions, document::texts(), "")
-      .optional("data_loss", &TrialResult::data_loss, loss_state_shape(), "The gravest answer among its loads.");
+      .optional("data_loss", &TrialResult::data_loss, loss_state_shape(), "The gravest answer among its loads.")
+      .optional("failed_steps", &TrialResult::failed_steps, document::texts(), "Of a runbook. They are no symptom.");
 }
 
 std::string step_text(const Step& step) {
@@ -79,6 +81,14 @@ std::string step_text(const Step& step) {
 }
 
 }  // namespace
+
+std::vector<std::string> parts_of_variant(const std::string& variant) {
+  std::vector<std::string> parts;
+  std::istringstream names(variant == kAsWritten ? "" : variant);
+  for (std::string name; std::getline(names, name, '+');) parts.push_back(name);
+  std::ranges::sort(parts);
+  return parts;
+}
 
 std::string Trial::id() const {
   matrix::Digest digest;
@@ -114,6 +124,10 @@ bool is_part_of(std::vector<std::string> part, std::vector<std::string> whole) {
 
 bool TrialSymptom::is_proof() const {
   return kind == SymptomKind::kData && !CheckName(check).kind->has(CheckKind::kRetryable);
+}
+
+bool TrialSymptom::depends_on_time() const {
+  return kind >= SymptomKind::kUnhealthy || (kind == SymptomKind::kData && !is_proof());
 }
 
 std::string TrialSymptom::group() const {
@@ -167,7 +181,9 @@ const document::Shape<TrialSymptom>& symptom_shape() {
           .required("first_error", &TrialSymptom::first_error, document::any_text(), "Of that node.")
           .required("summary", &TrialSymptom::summary, document::any_text(), "")
           .required("within_limit", &TrialSymptom::within_limit, document::flag(),
-                    "Downtime outlasted the load, but not its limit."));
+                    "Downtime outlasted the load, but not its limit.")
+          .optional("at", &TrialSymptom::at, time_shape(), "Its start, from the start of the load.")
+          .optional("cause", &TrialSymptom::cause, document::any_text(), "Likely, not proven. It may be empty."));
   return shape;
 }
 
@@ -180,7 +196,9 @@ const document::Shape<Record>& record_shape() {
           .required("plan", &Record::trial, trial_shape(), "")
           .required("result", &Record::result, trial_result_shape(), "")
           .required("took", &Record::took, time_shape(), "")
-          .required("ended", &Record::ended, time_shape(), "Since the search began, without its pauses.");
+          .required("ended", &Record::ended, time_shape(), "Since the search began, without its pauses.")
+          .optional("cell", &Record::cell, document::count<int>(), "The first trial of its cell.")
+          .optional("row", &Record::row, document::any_text(), "The class of faults that it tries.");
   return shape;
 }
 

@@ -1,7 +1,8 @@
-// One run of a search, and what it showed.
+// One episode of a search, and what it showed.
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,9 @@ namespace chamber::explore {
 
 inline constexpr Duration kFirstFaultAt = std::chrono::seconds(2);
 inline constexpr const char* kAsWritten = "as-written";  // the variant that changes nothing
+
+// The variants in a trial's "short-log+kv-v1", sorted. kAsWritten has none.
+[[nodiscard]] std::vector<std::string> parts_of_variant(const std::string& variant);
 
 // A fault of a trial. The times mean what they do in a scenario, and zero is left out there.
 struct Step {
@@ -58,12 +62,16 @@ struct TrialSymptom {
   std::string role = {};     // of the node, when the load began
   std::string first_error = {};
   std::string summary = {};
-  bool within_limit = false;  // downtime that outlasted the load, but not yet its limit
+  bool within_limit = false;        // downtime that outlasted the load, but not yet its limit
+  std::optional<Duration> at = {};  // its start, like a fault's `at`
+  std::string cause = {};           // likely, not proven
 
   // One defect shows in different checks and classes from run to run.
   [[nodiscard]] bool is_like(const TrialSymptom& other) const { return kind == other.kind && subject == other.subject; }
   // Wrong data needs no second history, unless a slow machine can cause it.
   [[nodiscard]] bool is_proof() const;
+  // Whether a slow machine can cause it.
+  [[nodiscard]] bool depends_on_time() const;
   // The same for symptoms that are one finding.
   [[nodiscard]] std::string group() const;
 };
@@ -83,7 +91,9 @@ struct TrialResult {
   std::vector<std::string> explained = {};  // the known defects and documented behaviours that it showed
   std::vector<SeenEvent> events = {};
   std::vector<std::string> versions = {};
-  std::optional<LossState> data_loss = {};  // the gravest of its loads; none without a verdict, and before 0.8.0
+  std::optional<LossState> data_loss = {};     // the gravest of its loads; none without a verdict, and before 0.8.0
+  std::vector<std::string> failed_steps = {};  // of a runbook
+  bool leaves_cell_usable = true;              // every node is healthy, and nothing failed; not stored
 
   [[nodiscard]] bool is_conclusive() const { return ending <= Ending::kExplained; }
 };
@@ -97,6 +107,7 @@ enum class Stage : std::uint8_t {
   kFlow,
   kRandom,
   kConfirm,
+  kRepeat,
   kShrink,
   kSetting,
   kUpstream,
@@ -109,7 +120,13 @@ struct Record {
   Trial trial = {};
   TrialResult result = {};
   Duration took{};
-  Duration ended{};  // on the search's clock, which a resumed search continues
+  Duration ended{};                      // on the search's clock, which a resumed search continues
+  int cell = 0;                          // the number of the first trial in its cell; 0 before 0.8.0
+  std::string row = {};                  // of the planner's table
+  std::set<std::string> equipment = {};  // that its cell gets if it is new: equipment_for(); not stored
+
+  [[nodiscard]] bool has_new_cell() const { return cell == 0 || cell == number; }
+  [[nodiscard]] bool is_confirmation() const { return stage == Stage::kConfirm || stage == Stage::kRepeat; }
 };
 
 // In the order in which they ended.

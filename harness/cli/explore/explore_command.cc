@@ -26,9 +26,8 @@ void add_explore_command(CLI::App& app, ExploreArguments& arguments) {
       ->excludes(vary);
   command->add_flag("--no-known-defects", options.no_known_defects, "Report known defects as findings too");
   command->add_option("--seed", options.seed, "The random seed of the trials' order (default: a new one)");
-  command->add_option("--jobs", options.jobs, "The number of cells at a time")
-      ->check(CLI::Range(1, 64))
-      ->capture_default_str();
+  command->add_option("--jobs", options.jobs, "The number of cells at a time (default: as many as the CPUs allow)")
+      ->check(CLI::Range(1, 64));
   command->add_option("--shard", arguments.shard, "Run one shard; 2/5 is the second of five")->type_name("PART");
   command->add_option("--on", options.on, "Where the nodes run; only local is supported")->type_name("SUBSTRATE");
   command->add_option("--out", options.out, "The output directory (default: a new one under --runs)")

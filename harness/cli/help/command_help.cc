@@ -51,10 +51,10 @@ const std::vector<CommandHelp> kCommandHelps{
      kRunJob,
      {"chamber explore --like postgres-switchover --for 30m", "chamber explore --like vault-step-down --plan-only"},
      {{"0", "There is no finding."},
-      {"1", "A new finding is confirmed."},
+      {"1", "There is a finding: wrong data, or another failure that was confirmed."},
       {"3", "The scenario cannot run on local, or chamber or the machine failed."},
       {"4",
-       "A candidate or a data loss is unconfirmed, the stack fails without a fault, or most trials were "
+       "A candidate is unconfirmed, the stack fails without a fault, or most trials were "
        "inconclusive."}}},
     {"change",
      kRunJob,

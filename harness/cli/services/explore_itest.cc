@@ -63,6 +63,8 @@ TEST_F(ExploreAtNight, LeavesNothingAfterSigkillAndResumes) {
   EXPECT_GT(plans.size(), before.size());
   EXPECT_EQ(after.at("trials").at(1), before.at(1));
   EXPECT_EQ(list_runs(out() / "runs").value().size(), after.at("kept").size());
+  EXPECT_EQ(after.at("trials").at(1).at("cell"), 1);
+  EXPECT_TRUE(fs::is_empty(out() / "cells"));
 }
 
 TEST_F(ExploreAtNight, FindsABugOfTwoFaultsAndWritesAScenarioThatShowsIt) {
@@ -80,6 +82,7 @@ TEST_F(ExploreAtNight, FindsABugOfTwoFaultsAndWritesAScenarioThatShowsIt) {
 
   const nlohmann::json finding = json_of(out() / "result.json").at("findings").at(0);
   EXPECT_EQ(finding.at("plan").at("faults").size(), 2U);
+  EXPECT_EQ(finding.at("proven"), true);
   EXPECT_THAT(text_of(out() / "junit.xml"), HasSubstr("<failure "));
   const fs::path scenario = out() / finding.at("scenario").get<std::string>();
   EXPECT_EQ(run(scenario).code, 1);

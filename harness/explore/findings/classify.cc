@@ -1,14 +1,22 @@
 #include "harness/explore/findings/classify.h"
 
+#include <fstream>
+
 #include "harness/base/utf8.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/events/event_notes.h"
 #include "harness/check/recovery/no_crash.h"
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/replicas/replicas_agree.h"
+#include "harness/check/steps/steps_succeeded.h"
 #include "harness/explore/findings/known.h"
+#include "harness/explore/plan/scenario_text.h"
 #include "harness/result/failures.h"
+#include "reports/answer/diagnosis.h"
+#include "reports/answer/observations.h"
 #include "reports/evidence/run_events.h"
 #include "reports/run/known_defects.h"
+#include "reports/run/log_line.h"
 
 namespace chamber::explore {
 namespace {
@@ -25,6 +33,45 @@ bool blames_machine(const CheckResult& check) {
          (check.undecided == Undecided::kMachineBusy || check.undecided == Undecided::kClockJumped);
 }
 
+// The line that a service's nodes logged most often, among those that read like an error. A small service's log seldom
+// has levels or timestamps, so a run's own report cannot place it.
+std::string repeated_error_of(const std::string& service, const std::filesystem::path& logs) {
+  constexpr int kLeastRepetitions = 5;
+  constexpr std::size_t kMostPatterns = 2000;                 // bounds the memory
+  std::map<std::string, std::pair<int, std::string>> counts;  // by the line without its digits
+  std::error_code no_logs;
+  for (const auto& entry : std::filesystem::directory_iterator(logs, no_logs)) {
+    if (component_named_by(entry.path().stem().stem().string()) != service) continue;
+    std::ifstream file(entry.path());
+    for (std::string line; std::getline(file, line) && counts.size() < kMostPatterns;) {
+      std::string pattern;
+      for (const char c : utf8::prefix(line, kLongestQuote)) {
+        if (c < '0' || c > '9') pattern += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+      }
+      const auto has = [&](const char* word) { return pattern.find(word) != std::string::npos; };
+      const bool is_source_line =
+          line.starts_with(' ') || line.starts_with('\t') || has("traceback") || has("above exception");
+      // The load causes that itself, whenever it gives up on a request.
+      if (is_source_line || has("broken pipe") ||
+          !std::ranges::any_of(std::array{"error", "exception", "fail", "timed out", "timeout"}, has))
+        continue;
+      ++counts.try_emplace(pattern, 0, line).first->second.first;
+    }
+  }
+  const auto most = std::ranges::max_element(counts, {}, [](const auto& one) { return one.second.first; });
+  if (most == counts.end() || most->second.first < kLeastRepetitions) return "";
+  return fmt::format("{} logged \"{}\" {} times.", service, quoted_line(redact_credentials(most->second.second)),
+                     most->second.first);
+}
+
+std::string likely_cause(const Space& space, const Report& report, const std::filesystem::path& run) {
+  const std::string diagnosed = diagnose_run(report, conclude(report)).cause;
+  const bool quotes_service = diagnosed.starts_with(space.focus + "-");
+  std::string cause = space.is_of_service() && !quotes_service ? repeated_error_of(space.focus, run / "logs") : "";
+  add_sentence(cause, diagnosed);
+  return cause;
+}
+
 class Classifier {
  public:
   Classifier(const Space& space, const Trial& trial, const Report& report, const std::vector<LoggedWarning>& warnings)
@@ -36,7 +83,9 @@ class Classifier {
       if (member == space_.members.end() || !member->second.is_own)
         result_.versions.push_back(engine.engine + " " + engine.version);
     }
+    note_failed_steps();
     for (const CheckResult& check : report_.verdict.results) {
+      if (follows_from_failed_step(check)) continue;
       if (check.judgement == Judgement::kFail) {
         for (const CheckFailure& failure : failures(check)) add_failure(failure);
       }
@@ -51,13 +100,41 @@ class Classifier {
     if (has_known_dead_node_)
       std::erase_if(result_.symptoms, [](const TrialSymptom& one) { return one.kind == SymptomKind::kDowntime; });
     std::ranges::stable_sort(result_.symptoms, {}, [](const TrialSymptom& one) {
-      return std::tuple(one.kind, one.type != to_string(ViolationClass::kLost), one.within_limit);
+      return std::tuple(one.kind, !one.is_proof(), one.type != to_string(ViolationClass::kLost), one.within_limit);
     });
     std::tie(result_.ending, result_.why) = ending();
+    result_.leaves_cell_usable = report_.verdict.overall != Judgement::kFail && !has_uncertain_action() &&
+                                 std::ranges::any_of(report_.verdict.results, [](const CheckResult& check) {
+                                   return check.is("nodes recovered") && check.own_judgement() == Judgement::kPass;
+                                 });
     return std::move(result_);
   }
 
  private:
+  // The search's fault is the last one. Without it, a step that fails shows that the runbook does not work.
+  void note_failed_steps() {
+    if (trial_.faults.empty() || report_.record.faults.empty()) return;
+    const RunRecord::Fault& last = report_.record.faults.back();
+    if (!last.name.starts_with(space_.move_of(trial_.faults.back()).kind) || last.proof.empty()) return;
+    for (const StepSpan& step : report_.commands.steps) {
+      if (step.is_setup || step.exit_code == 0) continue;
+      result_.failed_steps.push_back(step.title + (step.exit_code ? " failed" : " hung"));
+    }
+  }
+
+  // The runbook has stopped halfway, so it may have left nodes down, and later faults out. It excuses no wrong data.
+  [[nodiscard]] bool follows_from_failed_step(const CheckResult& check) const {
+    static constexpr std::array kChecks{kStepsSucceeded, kEventsSeenCheck, "faults proved", "nodes recovered",
+                                        "outage"};
+    return !result_.failed_steps.empty() &&
+           (check.is(kServiceRestored) ||
+            std::ranges::any_of(kChecks, [&](const char* name) { return check.is(name); }));
+  }
+
+  [[nodiscard]] double load_start_s() const {
+    return report_.timeline.workloads.empty() ? 0 : report_.timeline.workloads.front().first_s;
+  }
+
   [[nodiscard]] std::pair<Ending, std::string> ending() const {
     if (!result_.symptoms.empty())
       return {Ending::kFailed, result_.symptoms.front().check + ": " + result_.symptoms.front().summary};
@@ -132,6 +209,8 @@ class Classifier {
                          .type = std::string(to_string(violation.type)),
                          .summary = quoted_line(check.summary),
                          .within_limit = check.is(kServiceRestored)};
+    if (violation.from)
+      symptom.at = std::max(scaled(std::chrono::seconds(1), seconds(*violation.from) - load_start_s()), {});
     // The nodes of other violations are only those that happened to answer.
     if (violation.nodes.empty() || (kind != SymptomKind::kCrash && kind != SymptomKind::kUnhealthy)) return symptom;
     const std::string& node = violation.nodes.front();
@@ -151,9 +230,8 @@ class Classifier {
 
   // Of the errors that it still logs once the faults are over.
   [[nodiscard]] std::string first_error_of(const std::string& node) const {
-    const double load_start = report_.timeline.workloads.empty() ? 0 : report_.timeline.workloads.front().first_s;
     const auto first = std::ranges::find_if(warnings_, [&](const LoggedWarning& warning) {
-      return warning.at_s >= load_start + seconds(trial_.faults_end()) && warning.source.starts_with(node + ".");
+      return warning.at_s >= load_start_s() + seconds(trial_.faults_end()) && warning.source.starts_with(node + ".");
     });
     return first == warnings_.end() ? "" : quoted_warning(*first);
   }
@@ -174,8 +252,8 @@ TrialResult classify(const Space& space, const Trial& trial, const Report& repor
   return Classifier(space, trial, report, warnings).run();
 }
 
-Result<TrialResult> classify_run(const Space& space, const Trial& trial, const std::filesystem::path& run) {
-  Report report = CHAMBER_TRY(load_report(run));
+Result<TrialResult> classify_run(const Space& space, const Trial& trial, Report report,
+                                 const std::filesystem::path& run) {
   std::vector<LoggedWarning> warnings;
   if (report.verdict.overall == Judgement::kFail) {
     RunRecord with_known;
@@ -184,6 +262,7 @@ Result<TrialResult> classify_run(const Space& space, const Trial& trial, const s
     warnings = find_log_lines(run, report.record, report.timeline.origin_wall, report.record.duration_s, {}).warnings;
   }
   TrialResult result = classify(space, trial, report, warnings);
+  if (!result.symptoms.empty()) result.symptoms.front().cause = likely_cause(space, report, run);
   for (const RunEvent& event : CHAMBER_TRY(events_of_run(run))) {
     const auto rounded = [](Duration time) {
       return std::chrono::round<std::chrono::milliseconds>(std::max(time, {}));

@@ -10,8 +10,8 @@ namespace chamber::explore {
 [[nodiscard]] TrialResult classify(const Space& space, const Trial& trial, const Report& report,
                                    const std::vector<LoggedWarning>& warnings);
 
-// The same for a run directory, with its events.
-[[nodiscard]] Result<TrialResult> classify_run(const Space& space, const Trial& trial,
+// The same with the events and the logs of the report's run directory.
+[[nodiscard]] Result<TrialResult> classify_run(const Space& space, const Trial& trial, Report report,
                                                const std::filesystem::path& run);
 
 }  // namespace chamber::explore

@@ -60,6 +60,21 @@ TEST_F(ExploreClassifier, AnActionWithAnUnknownOutcomeExcusesHealthButNotData) {
   EXPECT_EQ(loss(), Ending::kFailed);
 }
 
+TEST_F(ExploreClassifier, AStepThatFailsUnderAFaultExcusesADeadNodeButNoLoss) {
+  report_.record.faults = {{"run backup", "", ""}, {"kill postgres.primary", "postgres-0", "it is gone"}};
+  report_.commands.steps.emplace_back().title = "the step \"backup\"";
+  report_.commands.steps[0].exit_code = 1;
+  EXPECT_EQ(ending_of("steps succeeded", {.count = 1}), Ending::kPassed);
+  EXPECT_EQ(dead_node(), Ending::kPassed);
+  EXPECT_THAT(classify(space_, trial_, report_, {}).failed_steps, testing::ElementsAre("the step \"backup\" failed"));
+  EXPECT_EQ(loss(), Ending::kFailed);
+  report_.commands.steps[0].exit_code = 0;
+  EXPECT_EQ(dead_node(), Ending::kFailed);
+  report_.commands.steps[0].exit_code = 1;
+  trial_.faults.clear();
+  EXPECT_EQ(ending_of("steps succeeded", {.count = 1}), Ending::kInconclusive);
+}
+
 TEST_F(ExploreClassifier, AKnownDefectNeedsItsFaultsAndItsVersion) {
   trial_.faults = {{"pause postgres.primary"}};
   EXPECT_EQ(loss(), Ending::kFailed);

@@ -3,6 +3,8 @@
 #include <numeric>
 
 #include "harness/cell/target_list.h"
+#include "harness/explore/findings/replans.h"
+#include "harness/explore/plan/planner.h"
 #include "harness/explore/plan/scenario_text.h"
 
 namespace chamber::explore {
@@ -11,6 +13,7 @@ namespace {
 constexpr int kHitsToConfirm = 2;
 constexpr int kMostConfirmations = 5;
 constexpr int kPassesToReject = 2;
+constexpr Duration kLongestCalm = std::chrono::seconds(15);
 constexpr int kMostTries = 3;  // of which some may be inconclusive
 
 std::string finding_name(const Space& space, const Record& candidate) {
@@ -24,24 +27,22 @@ std::string finding_name(const Space& space, const Record& candidate) {
                      candidate.trial.id().substr(0, 6));
 }
 
-Trial with_only(Trial trial, const std::vector<std::size_t>& kept) {
-  const std::vector<Step> all = std::exchange(trial.faults, {});
-  for (const std::size_t index : kept) {
-    trial.faults.push_back(all[index]);
-    trial.faults.back().at -= all[kept.front()].at - kFirstFaultAt;
-  }
-  trial.faults.front().within = {};
-  return trial;
+// A run of an older search may have other times.
+bool is_same_plan(const Trial& one, const Trial& other) {
+  return one.combination() == other.combination() && one.settings == other.settings;
 }
 
 class Investigation {
  public:
   Investigation(const Space& space, const Records& records, const Record& candidate)
       : space_(space),
+        records_(records),
+        candidate_(candidate),
         has_upstream_timeouts_(candidate.stage == Stage::kUpstream),
         finding_{.name = finding_name(space, candidate),
                  .candidate = candidate.number,
                  .symptom = candidate.result.symptoms.front(),
+                 .is_proven = candidate.result.symptoms.front().is_proof(),
                  .shown_by = candidate.number,
                  .versions = candidate.result.versions} {
     for (const Record& record : records) {
@@ -58,15 +59,19 @@ class Investigation {
 
   Finding run() && {
     if (investigate()) finding_.next.reset();
+    if (finding_.is_proven) {
+      ++finding_.hits;
+      ++finding_.runs;
+    }
     return std::move(finding_);
   }
 
  private:
   Result<void> investigate() {
     const bool is_downtime = finding_.symptom.kind == SymptomKind::kDowntime;
-    if (!CHAMBER_TRY(confirm(finding_))) {
+    if (!CHAMBER_TRY(confirm(finding_, true))) {
       const bool was_seen_again = finding_.hits > 0 && finding_.symptom.kind <= SymptomKind::kCrash;
-      finding_.standing = finding_.symptom.is_proof() || was_seen_again ? Standing::kSeenOnce : Standing::kNotRepeated;
+      finding_.standing = finding_.is_proven || was_seen_again ? Standing::kSeenOnce : Standing::kNotRepeated;
       return {};
     }
     // Short timeouts can cause downtime. They are no excuse for anything else.
@@ -81,18 +86,23 @@ class Investigation {
     return is_downtime ? Result<void>() : try_upstream_timeouts();
   }
 
-  // The next recorded run of this trial. An error if it has yet to run.
-  Result<const Record*> outcome(Stage stage, const Trial& trial) {
-    const std::string id = trial.id();
-    const auto found =
-        std::ranges::find_if(unread_, [&](const Record* one) { return one->stage == stage && one->trial.id() == id; });
+  // The next recorded run that is `wanted`. An error if it has yet to run.
+  Result<const Record*> outcome(Record next, const std::function<bool(const Record*)>& wanted, int at_once = 1) {
+    const auto found = std::ranges::find_if(unread_, wanted);
     if (found == unread_.end()) {
-      finding_.next = Record{.stage = stage, .candidate = finding_.candidate, .trial = trial};
+      next.candidate = finding_.candidate;
+      finding_.next = std::move(next);
+      finding_.next_at_once = at_once;
       return fail(ErrorKind::kUnavailable, "not run yet");
     }
     const Record* const record = *found;
     unread_.erase(found);
     return record;
+  }
+
+  Result<const Record*> outcome(Stage stage, const Trial& trial) {
+    return outcome({.stage = stage, .trial = trial},
+                   [&](const Record* one) { return one->stage == stage && is_same_plan(one->trial, trial); });
   }
 
   [[nodiscard]] const TrialSymptom* hit_in(const Record& record) const {
@@ -104,7 +114,9 @@ class Investigation {
 
   // Long enough to pass once the defect is fixed, and for downtime to exceed its limit.
   [[nodiscard]] Trial with_time_to_heal(Trial trial) const {
-    trial.calm = std::max(Trial().calm, scaled(trial.faults_end(), 0.5));
+    if (trial.faults.empty()) return trial;
+    const Duration after_long_faults = std::min(scaled(trial.faults_end(), 0.5), scaled(kLongestCalm, trial.slowdown));
+    trial.calm = std::max(Trial().calm, after_long_faults);
     const auto load = std::ranges::find(space_.loads, finding_.symptom.subject, &Load::name);
     if (finding_.symptom.kind == SymptomKind::kDowntime && load != space_.loads.end())
       trial.calm =
@@ -112,30 +124,60 @@ class Investigation {
     return trial;
   }
 
-  Result<bool> confirm(Finding& finding) {
-    finding.hits = finding.runs = 0;
+  // A failure that did not repeat may need a lucky moment, or what the earlier trials in its cell left behind.
+  [[nodiscard]] Trial plan_after(int misses) const {
+    const Trial again = repeated_with_jitter(space_, candidate_.trial, misses);
+    if (misses == 1) return with_time_to_heal(again);
+    const Trial whole = after_predecessors(space_, records_, candidate_);
+    return with_time_to_heal(misses == 2 && !is_same_plan(whole, candidate_.trial) ? whole : again);
+  }
+
+  struct Tally {
     int misses = 0;
-    int blind = 0;
-    while (finding.hits < kHitsToConfirm && misses <= kMostConfirmations - kHitsToConfirm) {
-      const Record* const record = CHAMBER_TRY(outcome(Stage::kConfirm, finding.trial));
-      // Such a run could not have shown the symptom. After too many, the candidate stays open.
+    int blind = 0;  // runs that could not have shown the symptom
+  };
+
+  Result<const Record*> next_confirmation(const Finding& finding, const Tally& tally, bool may_vary) {
+    const bool is_of_service = space_.is_of_service() && component_named_by(finding.symptom.subject) == space_.focus;
+    // A server's timeouts are short enough for another cell to matter. A service's limits are not.
+    const bool depends_on_load = finding.symptom.depends_on_time() && !is_of_service;
+    const bool runs_alone =
+        (depends_on_load && finding.hits > 0) || (finding.symptom.depends_on_time() && tally.blind > 0);
+    const Trial trial = may_vary && finding.hits == 0 && tally.misses > 0 ? plan_after(tally.misses) : finding.trial;
+    const auto is_wanted = [&](const Record* one) {
+      return one->is_confirmation() && (may_vary || is_same_plan(one->trial, trial));
+    };
+    const bool is_first = finding.runs + tally.blind == 0;
+    return outcome({.stage = runs_alone ? Stage::kConfirm : Stage::kRepeat, .trial = trial}, is_wanted,
+                   is_first && is_of_service && !finding.is_proven ? kHitsToConfirm : 1);
+  }
+
+  Result<bool> confirm(Finding& finding, bool may_vary) {
+    finding.hits = finding.runs = 0;
+    Tally tally;
+    while (finding.hits < kHitsToConfirm && tally.misses <= kMostConfirmations - kHitsToConfirm) {
+      const Record* const record = CHAMBER_TRY(next_confirmation(finding, tally, may_vary));
       const Ending ending = record->result.ending;
       const bool hides_time = ending == Ending::kBusy && finding.symptom.kind >= SymptomKind::kUnhealthy;
       if (ending == Ending::kError || ending == Ending::kInconclusive || hides_time) {
-        if (++blind == kMostConfirmations) return fail(ErrorKind::kUnavailable, "too many runs had no verdict");
+        if (++tally.blind == kMostConfirmations) return fail(ErrorKind::kUnavailable, "too many runs had no verdict");
         continue;
       }
       ++finding.runs;
       if (const TrialSymptom* const symptom = hit_in(*record)) {
         ++finding.hits;
         finding.shown_by = record->number;
+        finding.trial = record->trial;
         // A loss stays on record, even if this run shows something milder.
-        if (finding.symptom.type != "lost" || symptom->type == "lost") finding.symptom = *symptom;
+        const bool is_milder =
+            (finding.symptom.type == "lost" && symptom->type != "lost") || (finding.is_proven && !symptom->is_proof());
+        if (!is_milder) finding.symptom = *symptom;
         continue;
       }
-      ++misses;
-      // The first load had only ended too early.
-      if (finding.hits == 0 && finding.symptom.within_limit && record->result.is_conclusive()) break;
+      ++tally.misses;
+      // The first load had only ended too early. A service that hung through all of it may do so only now and then.
+      const bool may_be_rare = space_.is_of_service() && record->stage == Stage::kRepeat;
+      if (finding.hits == 0 && finding.symptom.within_limit && record->result.is_conclusive() && !may_be_rare) break;
     }
     return finding.hits >= kHitsToConfirm;
   }
@@ -150,6 +192,17 @@ class Investigation {
     return std::optional<bool>();
   }
 
+  // A plan that failed only with its repetitions keeps them.
+  [[nodiscard]] Trial smaller_plan(const std::vector<std::size_t>& kept) const {
+    const Trial part = with_only(space_, unshrunk_, kept);
+    return with_time_to_heal(is_repeated_ ? repeated_with_jitter(space_, part, 1) : part);
+  }
+
+  // The baseline had no fault, and an event needs the fault that causes it.
+  [[nodiscard]] bool can_run_alone(const std::vector<std::size_t>& part) const {
+    return !part.empty() && unshrunk_.faults[part.front()].when.empty();
+  }
+
   // `kept` without one fault, if that still fails. Each such plan runs once before any runs again, because most
   // failures repeat at once.
   Result<std::vector<std::size_t>> without_one(const std::vector<std::size_t>& kept) {
@@ -158,10 +211,8 @@ class Investigation {
       for (std::size_t i = 0; i < kept.size(); ++i) {
         std::vector<std::size_t> part = kept;
         std::erase(part, kept[i]);
-        // The baseline had no fault, and an event needs the fault that causes it.
-        if (part.empty() || !finding_.trial.faults[part.front()].when.empty() || passes[i] == kPassesToReject) continue;
-        const Trial smaller = with_time_to_heal(with_only(finding_.trial, part));
-        const Record* const record = CHAMBER_TRY(outcome(Stage::kShrink, smaller));
+        if (!can_run_alone(part) || passes[i] == kPassesToReject) continue;
+        const Record* const record = CHAMBER_TRY(outcome(Stage::kShrink, smaller_plan(part)));
         if (hit_in(*record) != nullptr) return part;
         if (record->result.is_conclusive()) ++passes[i];
       }
@@ -169,18 +220,31 @@ class Investigation {
     return kept;
   }
 
+  // The first guess that fails, or all faults.
+  Result<std::vector<std::size_t>> nearest_faults() {
+    const std::size_t own = candidate_.trial.faults.size();
+    for (const std::vector<std::size_t>& guess : likely_parts(unshrunk_, own, candidate_.result.symptoms.front().at)) {
+      if (can_run_alone(guess) && hit_in(*CHAMBER_TRY(outcome(Stage::kShrink, smaller_plan(guess)))) != nullptr)
+        return guess;
+    }
+    std::vector<std::size_t> all(unshrunk_.faults.size());
+    std::iota(all.begin(), all.end(), 0);
+    return all;
+  }
+
   Result<void> remove_faults() {
-    const Trial whole = finding_.trial;
-    std::vector<std::size_t> kept(whole.faults.size());
-    std::iota(kept.begin(), kept.end(), 0);
+    is_repeated_ = !is_same_plan(finding_.trial, candidate_.trial) &&
+                   is_same_plan(finding_.trial, repeated_with_jitter(space_, candidate_.trial, 1));
+    unshrunk_ = is_repeated_ ? candidate_.trial : finding_.trial;
+    std::vector<std::size_t> kept = CHAMBER_TRY(nearest_faults());
     for (std::size_t before = 0; before != kept.size();) {
       before = kept.size();
       kept = CHAMBER_TRY(without_one(kept));
     }
-    if (kept.size() < whole.faults.size()) {
+    if (kept.size() < unshrunk_.faults.size()) {
       Finding smaller = finding_;
-      smaller.trial = with_time_to_heal(with_only(whole, kept));
-      if (!CHAMBER_TRY(confirm(smaller))) return {};
+      smaller.trial = smaller_plan(kept);
+      if (!CHAMBER_TRY(confirm(smaller, false))) return {};
       finding_ = std::move(smaller);
     }
     finding_.is_shrunk = true;
@@ -205,7 +269,8 @@ class Investigation {
   [[nodiscard]] std::optional<Trial> with_upstream_timeouts() const {
     if (space_.members.at(space_.focus).is_own && component_named_by(finding_.symptom.subject) == space_.focus)
       return std::nullopt;
-    if (has_upstream_timeouts_) return std::nullopt;
+    // A runbook has its own times.
+    if (has_upstream_timeouts_ || space_.is_runbook()) return std::nullopt;
     Trial trial = finding_.trial;
     for (const auto& named : space_.members) {
       const Member& member = named.second;
@@ -232,20 +297,30 @@ class Investigation {
   }
 
   const Space& space_;
+  const Records& records_;
+  const Record& candidate_;
   const bool has_upstream_timeouts_;
   Finding finding_;
+  Trial unshrunk_;            // whose faults the shrinking chooses from
+  bool is_repeated_ = false;  // it was confirmed with its faults repeated
   std::vector<const Record*> unread_;
 };
 
-// A run that investigates a candidate can show another failure. That one is a candidate too, but its own runs add none.
+// A run that investigates a candidate can show another failure. That one is a candidate too, but its own runs add only
+// wrong data.
 bool is_candidate_among(const Records& records, const Record& record) {
-  if (record.trial.faults.empty() || record.result.symptoms.empty()) return false;
-  if (record.stage < Stage::kConfirm) return true;
-  const auto first = std::ranges::find(records, record.candidate, &Record::number);
-  if (first == records.end() || first->stage >= Stage::kConfirm || first->result.symptoms.empty()) return false;
-  const TrialSymptom& sought = first->result.symptoms.front();
+  if (record.result.symptoms.empty()) return false;
   const TrialSymptom& shown = record.result.symptoms.front();
-  return record.stage == Stage::kConfirm ? !shown.is_like(sought) : shown.kind < sought.kind;
+  if (record.stage < Stage::kConfirm) {
+    return shown.is_proof() ||
+           (!record.trial.faults.empty() && baseline_of(record.trial.variant, records) != Baseline::kDropped);
+  }
+  const auto first = std::ranges::find(records, record.candidate, &Record::number);
+  if (first == records.end() || first->result.symptoms.empty()) return false;
+  const TrialSymptom& sought = first->result.symptoms.front();
+  if (shown.is_proof() && (!shown.is_like(sought) || !sought.is_proof())) return true;
+  if (first->stage >= Stage::kConfirm) return false;
+  return record.is_confirmation() ? !shown.is_like(sought) : shown.kind < sought.kind;
 }
 
 }  // namespace
@@ -257,7 +332,8 @@ std::vector<Finding> findings_of(const Space& space, const Records& records) {
     if (std::ranges::count(findings, finding_name(space, record), &Finding::name) > 0) continue;
     const TrialSymptom& symptom = record.result.symptoms.front();
     const auto same = std::ranges::find_if(findings, [&](const Finding& earlier) {
-      if (earlier.standing != Standing::kConfirmed && !earlier.next) return false;
+      if ((earlier.standing != Standing::kConfirmed && !earlier.next) || (symptom.is_proof() && !earlier.is_proven))
+        return false;
       const Record& first = *std::ranges::find(records, earlier.candidate, &Record::number);
       const auto is_grouped = [&](const TrialSymptom& one) { return one.group() == symptom.group(); };
       return std::ranges::any_of(first.result.symptoms, is_grouped) || is_grouped(earlier.symptom) ||
@@ -269,7 +345,10 @@ std::vector<Finding> findings_of(const Space& space, const Records& records) {
       same->duplicates.push_back(record.number);
     }
   }
-  std::ranges::stable_sort(findings, {}, [](const Finding& one) { return std::pair(one.standing, one.symptom.kind); });
+  std::ranges::stable_sort(findings, {}, [](const Finding& one) {
+    return std::tuple(!one.is_reported(), one.is_reported() ? one.symptom.kind : SymptomKind::kData, one.standing,
+                      one.symptom.kind);
+  });
   return findings;
 }
 

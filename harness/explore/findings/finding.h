@@ -14,8 +14,9 @@ struct Finding {
   Standing standing = Standing::kOpen;
   int candidate = 0;  // the trial that showed it first
   TrialSymptom symptom = {};
-  Trial trial = {};  // the smallest that was confirmed
-  int hits = 0;      // of that trial in new cells, with no other cell running
+  Trial trial = {};        // the smallest that was confirmed
+  bool is_proven = false;  // by a history with wrong data, whether or not it repeats
+  int hits = 0;            // of its confirmations, and of the run that gave the proof
   int runs = 0;
   int shown_by = 0;  // the latest of those hits, or the candidate
   bool is_shrunk = false;
@@ -25,11 +26,14 @@ struct Finding {
   std::vector<std::string> versions = {};
   std::vector<int> duplicates = {};  // later trials with the same symptom
   std::optional<Record> next = {};   // the run that its investigation needs
+  int next_at_once = 1;              // how many of those may run side by side
 
-  [[nodiscard]] bool is_dismissed() const { return standing > Standing::kOpen; }
+  // Whether it is a finding, and no longer only a candidate.
+  [[nodiscard]] bool is_reported() const { return standing == Standing::kConfirmed || is_proven; }
+  [[nodiscard]] bool is_dismissed() const { return standing > Standing::kOpen && !is_proven; }
 };
 
-// The confirmed ones first, and then the gravest.
+// The reported ones first, and then the gravest.
 [[nodiscard]] std::vector<Finding> findings_of(const Space& space, const Records& records);
 
 }  // namespace chamber::explore

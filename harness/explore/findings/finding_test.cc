@@ -46,7 +46,7 @@ TEST_F(ExploreFinding, IsConfirmedShrunkAndNamesItsSettings) {
   EXPECT_THAT(summary().kept, ElementsAre(1, finding.shown_by));
 
   const std::string file = finding_file(space_, finding).value();
-  EXPECT_THAT(file, testing::AllOf(HasSubstr("2 of 2 runs"), HasSubstr("vault 1")));
+  EXPECT_THAT(file, testing::AllOf(HasSubstr("3 of 3 runs"), HasSubstr("vault 1")));
   EXPECT_TRUE(space_.reader->read(file, {"f", finding.name, ""}, {}, language::Variant::kHealthy)) << file;
   for (const std::string& page : {summary_html(summary()), summary_junit(summary())})
     EXPECT_THAT(page, testing::AllOf(HasSubstr("&lt;b&gt;"), testing::Not(HasSubstr("<b>\n"))));
@@ -70,17 +70,87 @@ TEST_F(ExploreFinding, NeedsTwoFailuresInFiveRuns) {
     return investigated(failure_if(true), [&](const Record& one) { return failure_if(numbers.contains(one.number)); });
   };
   const Finding rare = fails_in({3, 6});
-  EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kConfirmed, 2, 5));
+  EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kConfirmed, 3, 6));
   EXPECT_EQ(fails_in({3, 7}).standing, Standing::kSeenOnce);
 }
 
-TEST_F(ExploreFinding, WrongDataThatDoesNotRepeatIsNoPass) {
-  for (const int repeats_in : {0, 3}) {
-    investigated(failure_if(true, SymptomKind::kData, "duplicated"),
-                 [&](const Record& one) { return failure_if(one.number == repeats_in); });
-    EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
-    EXPECT_THAT(summary().headline, HasSubstr("wrong data"));
-  }
+TEST_F(ExploreFinding, WrongDataIsAFindingTheFirstTime) {
+  records_ = {{1, Stage::kPair, 0, trial_, failure_if(true, SymptomKind::kData, "duplicated")}};
+  const Finding first = summary().findings.at(0);
+  EXPECT_EQ(std::tuple(first.is_proven, first.standing, first.hits, first.runs),
+            std::tuple(true, Standing::kOpen, 1, 1));
+  EXPECT_EQ(first.next->stage, Stage::kRepeat);
+  EXPECT_EQ(summary().verdict, Judgement::kFail);
+  const Finding rare = investigated(records_[0].result, always_passes);
+  EXPECT_EQ(std::tuple(rare.standing, rare.hits, rare.runs), std::tuple(Standing::kSeenOnce, 1, 5));
+  EXPECT_EQ(summary().verdict, Judgement::kFail);
+  EXPECT_THAT(summary().headline, HasSubstr("wrong data"));
+  EXPECT_THAT(summary_junit(summary()), HasSubstr("<failure "));
+}
+
+TEST_F(ExploreFinding, ARareRaceIsRepeatedWithJitter) {
+  trial_.faults.resize(2);
+  const Finding finding = investigated(failure_if(true), [](const Record& one) {
+    return failure_if(
+        is_part_of({"kill vault.leader", "kill vault.leader", "kill vault.leader"}, one.trial.combination()));
+  });
+  EXPECT_EQ(finding.standing, Standing::kConfirmed);
+  EXPECT_THAT(finding.trial.combination(), testing::AllOf(testing::SizeIs(4), testing::Each("kill vault.leader")));
+  const std::vector<Step>& faults = finding.trial.faults;
+  EXPECT_NE(faults[1].at - faults[0].at, faults[2].at - faults[1].at);
+  EXPECT_TRUE(read_trial(space_, finding.trial));
+}
+
+TEST_F(ExploreFinding, AFailureThatNeedsAnEarlierTrialOfItsCellGetsThatFault) {
+  std::map<int, std::vector<std::string>> of_cell;
+  space_ = space_of({"shop"});
+  records_ = searched(space_, 15, [&](const Record& record) {
+    bool fails = false;
+    for (const Step& step : record.trial.faults) {
+      const std::string& effect = space_.move_of(step).effect;
+      fails = fails || (effect == "pause" && is_part_of({"power loss"}, of_cell[record.cell]));
+      of_cell[record.cell].push_back(effect);
+    }
+    return failure_if(fails);
+  });
+  const Finding finding = summary().findings.at(0);
+  EXPECT_EQ(finding.standing, Standing::kConfirmed);
+  EXPECT_THAT(finding.trial.combination(), ElementsAre(HasSubstr("lose_power"), HasSubstr("pause")));
+  EXPECT_LT(finding.trial.faults_end(), 40s);
+}
+
+TEST_F(ExploreFinding, TriesTheFaultNearestToTheViolationFirst) {
+  TrialResult first = failure_if(true);
+  first.symptoms[0].at = 11s;
+  investigated(
+      first, [](const Record& one) { return failure_if(is_part_of({"kill vault.leader"}, one.trial.combination())); });
+  EXPECT_EQ(std::ranges::count(records_, Stage::kShrink, &Record::stage), 1);
+}
+
+TEST_F(ExploreFinding, OnlyAServersTimeSymptomNeedsAnIdleMachine) {
+  trial_.faults.resize(1);
+  const auto alone = [&](SymptomKind kind) {
+    investigated(failure_if(true, kind), [&](const Record&) { return failure_if(true, kind); });
+    return std::ranges::count(records_, Stage::kConfirm, &Record::stage);
+  };
+  EXPECT_EQ(alone(SymptomKind::kData), 0);
+  EXPECT_EQ(alone(SymptomKind::kUnhealthy), 1);
+}
+
+// Its runs have the stage `confirm`, times that today's plans lack, and no cell.
+TEST_F(ExploreFinding, OneOfAnOlderSearchStaysConfirmedAndShrunk) {
+  trial_ = {.faults = {{"pause vault.leader", 2s, 40s}, {"kill vault.leader", 50s, 4s}}};
+  Trial longer = trial_;
+  longer.calm = 27s;
+  const Trial smaller{.faults = {{"kill vault.leader", 2s, 4s}}};
+  const TrialResult hit = failure_if(true);
+  records_ = {{1, Stage::kPair, 0, trial_, hit},     {2, Stage::kConfirm, 1, longer},
+              {3, Stage::kConfirm, 1, longer},       {4, Stage::kConfirm, 1, longer, hit},
+              {5, Stage::kConfirm, 1, longer, hit},  {6, Stage::kShrink, 1, smaller, hit},
+              {7, Stage::kConfirm, 1, smaller, hit}, {8, Stage::kConfirm, 1, smaller, hit}};
+  const Finding finding = summary().findings.at(0);
+  EXPECT_EQ(std::tuple(finding.standing, finding.is_shrunk, finding.trial.id()),
+            std::tuple(Standing::kConfirmed, true, smaller.id()));
 }
 
 TEST_F(ExploreFinding, ACrashIsDismissedOnlyIfItNeverRepeats) {
@@ -89,9 +159,9 @@ TEST_F(ExploreFinding, ACrashIsDismissedOnlyIfItNeverRepeats) {
   EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
   investigated(failure_if(true, SymptomKind::kCrash), always_passes);
   EXPECT_EQ(summary().verdict, Judgement::kPass);
-  EXPECT_THAT(
-      summary_text(summary(), "chamber run", "out"),
-      testing::AllOf(testing::HasSubstr("1 candidate failed without repeating"), testing::HasSubstr("out/runs/")));
+  EXPECT_THAT(summary_text(summary(), "chamber run", "out"),
+              testing::AllOf(testing::HasSubstr("1 candidate failed without repeating"),
+                             testing::HasSubstr("out/runs/"), HasSubstr("out/findings/")));
 }
 
 TEST_F(ExploreFinding, KeepsALossThatOnlyUpstreamsTimeoutsShowed) {
@@ -104,15 +174,13 @@ TEST_F(ExploreFinding, KeepsALossThatOnlyUpstreamsTimeoutsShowed) {
   EXPECT_THAT(summary().kept, testing::Contains(4));
 }
 
-TEST_F(ExploreFinding, KeepsALossThatIsNoCandidate) {
+TEST_F(ExploreFinding, KeepsALossThatTheConfirmationOfAConfirmationShowed) {
   const auto down = failure_if(true, SymptomKind::kDowntime, "down");
   records_ = {{1, Stage::kPair, 0, trial_, down},
               {2, Stage::kConfirm, 1, trial_, failure_if(true, SymptomKind::kUnhealthy, "unhealthy")},
               {3, Stage::kConfirm, 2, trial_, failure_if(true, SymptomKind::kData, "lost")}};
-  std::vector<Finding> dismissed = findings_of(space_, records_);
-  for (Finding& finding : dismissed) finding.standing = Standing::kNotRepeated;
-  const Summary result = summarise(space_, records_, dismissed);
-  EXPECT_EQ(result.verdict, Judgement::kInconclusive);
+  const Summary result = summary();
+  EXPECT_EQ(result.verdict, Judgement::kFail);
   EXPECT_THAT(result.kept, testing::Contains(3));
 }
 
@@ -132,15 +200,11 @@ TEST_F(ExploreFinding, KeepsALossThatOnlyAConfirmationShowed) {
   EXPECT_THAT(summary().kept, testing::Contains(2));
 }
 
-TEST_F(ExploreFinding, KeepsLostDataThatWasSeenOnce) {
-  EXPECT_NE(scenario_path(investigated(failure_if(true, SymptomKind::kData, "lost"), always_passes)), "");
-  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
-}
-
 TEST_F(ExploreFinding, OnePassDoesNotRejectASmallerPlan) {
   std::map<std::string, int> runs;
   const Finding finding = investigated(failure_if(true), [&](const Record& record) {
-    return failure_if(is_part_of({"pause vault.leader"}, record.trial.combination()) && ++runs[record.trial.id()] > 1);
+    return failure_if(is_part_of({"pause vault.leader"}, record.trial.combination()) &&
+                      (record.stage != Stage::kShrink || ++runs[record.trial.id()] > 1));
   });
   EXPECT_THAT(finding.trial.combination(), ElementsAre("pause vault.leader"));
 }
@@ -180,10 +244,14 @@ TEST_F(ExploreFinding, ASearchReportsOneDefectOnceAndGoesOn) {
   EXPECT_GT(result.searched, 30);
 }
 
-TEST_F(ExploreFinding, ALossWithoutAFaultIsNoPass) {
-  records_ =
-      searched(space_, 2, [](const Record& one) { return failure_if(one.number == 1, SymptomKind::kData, "lost"); });
-  EXPECT_EQ(summary().verdict, Judgement::kInconclusive);
+TEST_F(ExploreFinding, ALossWithoutAFaultIsAFindingAndACrashIsNoPass) {
+  const auto first_fails = [&](SymptomKind kind) {
+    records_ = searched(space_, 2, [&](const Record& one) { return failure_if(one.number == 1, kind, "lost"); });
+    return summary();
+  };
+  EXPECT_EQ(first_fails(SymptomKind::kData).verdict, Judgement::kFail);
+  EXPECT_THAT(finding_file(space_, summary().findings.at(0)).value(), HasSubstr("no fault"));
+  EXPECT_EQ(first_fails(SymptomKind::kCrash).verdict, Judgement::kInconclusive);
   EXPECT_THAT(summary().headline, HasSubstr("Trial 1 (as-written) failed without a fault"));
 }
 

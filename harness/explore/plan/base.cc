@@ -8,6 +8,7 @@
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/extends.h"
 #include "scenarios/language/invariant.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/validate.h"
 #include "scenarios/words/words.h"
@@ -102,7 +103,7 @@ std::vector<std::string> choose_loads(const language::Scenario& scenario, Base& 
     Load load{*entry.name(), *entry.timeout};
     for (const std::string& component : {spec.component, spec.stores_in, spec.through})
       load.needs.merge(with_needs(component, base.stack));
-    if (has_own_load ? spec.component != base.focus : !load.needs.contains(base.focus)) {
+    if (base.runbook.empty() && (has_own_load ? spec.component != base.focus : !load.needs.contains(base.focus))) {
       base.left_out.push_back(fmt::format("The load {}: it belongs to another component.", load.name));
       continue;
     }
@@ -176,7 +177,8 @@ Node component_keys(const language::ResolvedComponent& component, Base& base) {
 void reduce_stack(Base& base) {
   Node stack = Node::map({});
   for (language::ResolvedComponent& component : std::exchange(base.stack.components, {})) {
-    if (std::ranges::none_of(base.loads, [&](const Load& load) { return load.needs.contains(component.name); })) {
+    const auto needs_it = [&](const Load& load) { return load.needs.contains(component.name); };
+    if (base.runbook.empty() && std::ranges::none_of(base.loads, needs_it)) {
       base.left_out.push_back(fmt::format("The component {}: the load does not need it.", component.name));
       continue;
     }
@@ -219,13 +221,22 @@ Result<Base> read_base(const SpaceRequest& request, const language::Reader& read
   base.is_users = !language::is_from_catalogue(base.keys.source);
   CHAMBER_CHECK(apply_users_overrides(base.keys, request.overrides));
   const language::ReadScenario read = CHAMBER_TRY(read_stack_and_load(base.keys, reader.vocabulary()));
-  std::erase_if(base.keys.entries, [](const document::Entry& entry) { return !is_kept_key(entry.key); });
+  if (request.keeps_runbook && std::ranges::any_of(read.scenario.faults, language::is_step)) {
+    base.runbook = read.scenario.faults;
+    if (const Node* const written = base.keys.find("duration"))
+      base.duration = document::parse_duration(written->text).value_or(Duration());
+  } else if (base.keys.find("setup") != nullptr) {
+    base.left_out.emplace_back("The setup commands: only the search of a runbook runs them.");
+  }
+  std::erase_if(base.keys.entries, [&](const document::Entry& entry) {
+    return entry.key == "faults" || entry.key == "setup" ? base.runbook.empty() : !is_kept_key(entry.key);
+  });
   base.stack = read.stack;
   for (const language::FaultEntry& fault : read.scenario.faults) base.fault_kinds.insert(*fault.kind);
   const std::string& first = reader.vocabulary().workload(*read.scenario.load.front().workload)->component;
   base.focus = request.component.empty() ? first : request.component;
   keep_invariants(read.scenario, choose_loads(read.scenario, base), base.keys);
-  if (base.loads.empty()) {
+  if (std::ranges::none_of(base.loads, [&](const Load& load) { return load.needs.contains(base.focus); })) {
     return fail(ErrorKind::kInput, "--component is {}, but no load of {} depends on it; name one such as {}",
                 document::quote(base.focus), request.like, first);
   }

@@ -14,6 +14,9 @@ struct Base {
   std::vector<std::string> settings;  // the paths of the server settings that it states
   bool is_users = false;              // the user wrote the scenario, or one of those settings
   std::vector<std::string> left_out;
+  // The faults of a scenario with steps. `keys` then has them too, and its whole stack and load.
+  std::vector<language::FaultEntry> runbook;
+  Duration duration{};  // of that scenario
 };
 
 [[nodiscard]] Result<Base> read_base(const SpaceRequest& request, const language::Reader& reader);

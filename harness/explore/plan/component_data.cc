@@ -9,17 +9,15 @@ namespace {
 
 document::Shape<ComponentData> component_data_shape() {
   const auto text = document::text();
-  const auto weight = document::number({0.01, 10});
   const document::Shape<Variant> variant = document::Object<Variant>("a variant")
                                                .required("name", &Variant::name, document::label("a name"), "")
                                                .required("set", &Variant::settings, document::texts(), "")
-                                               .optional("weight", &Variant::weight, weight, "");
+                                               .optional("retired", &Variant::retired, document::flag(), "");
   const document::Shape<ListedFault> fault =
       document::Object<ListedFault>("a fault")
           .required("do", &ListedFault::kind, text, "")
           .optional("target", &ListedFault::target, text, "")
           .optional("with", &ListedFault::parameters, document::map_of(text, text, "a map of parameters"), "")
-          .optional("weight", &ListedFault::weight, weight, "")
           .optional("erases", &ListedFault::erases, document::flag(), "")
           .optional("needs", &ListedFault::needs, document::texts(), "")
           .optional("variant", &ListedFault::variant, text, "")

@@ -12,7 +12,7 @@ namespace chamber::explore {
 struct Variant {
   std::string name;
   std::vector<std::string> settings = {};  // as for --set
-  double weight = 1;                       // a greater one is tried earlier and more often
+  bool retired = false;                    // only the trials of an older search have it
 };
 
 // A fault or action besides those that every component gets.
@@ -20,7 +20,6 @@ struct ListedFault {
   std::string kind;
   std::string target = {};
   std::map<std::string, std::string> parameters = {};
-  double weight = 1;
   bool erases = false;                  // its target's data
   std::string variant = {};             // the only one in which it is safe
   std::vector<std::string> needs = {};  // other components

@@ -74,6 +74,15 @@ Duration role_returns(const Space& space, const Step& earlier, const Move& move)
   return {};
 }
 
+// Lets the step wait for a role that an earlier one may have moved.
+void wait_for_role(const Space& space, std::span<const Step> earlier, Step& step) {
+  const Move& move = space.move_of(step);
+  const Member& member = space.member_of(step);
+  const auto moves_roles = [&](const Step& one) { return member.needs.contains(space.move_of(one).component); };
+  if (step.when.empty() && needs_role(move) && !move.target.empty() && std::ranges::any_of(earlier, moves_roles))
+    step.within = scaled(member.budget, 0.5);
+}
+
 }  // namespace
 
 bool can_follow(const Space& space, std::span<const Step> earlier, const Move& move, Duration at) {
@@ -94,15 +103,22 @@ bool can_follow(const Space& space, std::span<const Step> earlier, const Move& m
 bool make_applicable(const Space& space, Trial& trial) {
   for (std::size_t i = 1; i < trial.faults.size(); ++i) {
     Step& step = trial.faults[i];
-    const Move& move = space.move_of(step);
-    const Member& member = space.member_of(step);
     const std::span<const Step> earlier(trial.faults.data(), i);
-    if (!can_follow(space, earlier, move, step.at)) return false;
-    const auto moves_roles = [&](const Step& one) { return member.needs.contains(space.move_of(one).component); };
-    if (needs_role(move) && !move.target.empty() && std::ranges::any_of(earlier, moves_roles))
-      step.within = scaled(member.budget, 0.5);
+    if (!can_follow(space, earlier, space.move_of(step), step.at)) return false;
+    wait_for_role(space, earlier, step);
   }
   return true;
+}
+
+Trial followed_by(const Space& space, const Trial& first, Trial second, Duration gap) {
+  if (first.faults.empty() || second.faults.empty()) return second.faults.empty() ? first : second;
+  const Duration shift = first.faults_end() + gap - second.faults.front().at;
+  for (Step& step : second.faults) {
+    step.at += shift;
+    wait_for_role(space, first.faults, step);
+  }
+  second.faults.insert(second.faults.begin(), first.faults.begin(), first.faults.end());
+  return second;
 }
 
 }  // namespace chamber::explore

@@ -13,4 +13,7 @@ namespace chamber::explore {
 // Whether each fault can follow those before it. It gives one that may have to wait for a role its `within`.
 [[nodiscard]] bool make_applicable(const Space& space, Trial& trial);
 
+// The faults of `first`, and `gap` after their end those of `second`, whose other values it keeps.
+[[nodiscard]] Trial followed_by(const Space& space, const Trial& first, Trial second, Duration gap);
+
 }  // namespace chamber::explore

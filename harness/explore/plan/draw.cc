@@ -1,21 +1,15 @@
 #include "harness/explore/plan/draw.h"
 
-#include "harness/cell/target_list.h"
 #include "harness/explore/plan/conflicts.h"
 #include "harness/explore/plan/scenario_text.h"
 
 namespace chamber::explore {
 namespace {
 
-constexpr std::size_t kMostFaults = 3;
+constexpr std::size_t kMostFaultsBeforeEvent = 2;
 constexpr Duration kEndsApart = std::chrono::seconds(2);
 constexpr Duration kAtOnce = std::chrono::milliseconds(300);
 constexpr Duration kSoon = std::chrono::seconds(3);
-
-template <typename Range>
-auto any_of_them(Random& random, const Range& range) {
-  return std::next(range.begin(), static_cast<std::ptrdiff_t>(random.below(range.size())));
-}
 
 Duration last_change_before(const Trial& trial, Duration time) {
   Duration last = kFirstFaultAt;
@@ -27,133 +21,159 @@ Duration last_change_before(const Trial& trial, Duration time) {
   return last;
 }
 
+// Both last for the length of the second, which starts at `from`. Then one of them ends.
+void overlap_steps(Step& first, Step& second, Duration from, bool second_ends_last) {
+  first.length = from - first.at + second.length;
+  (second.length > Duration::zero() && second_ends_last ? second : first).length += kEndsApart;
+}
+
 }  // namespace
 
-Draw::Draw(const Space& space, std::vector<Variant> variants, const Records& records, Random random)
-    : space_(space), variants_(std::move(variants)), random_(random) {
+bool has_missed_event(const Record& record) {
+  if (record.stage != Stage::kEvent || record.result.ending != Ending::kInconclusive) return false;
+  const std::string& event = record.trial.faults.back().when;
+  // A runbook's moments are no named events.
+  return !event.starts_with('{') && record.result.why.find(event + " did not come") != std::string::npos;
+}
+
+Sightings sightings_in(const Records& records) {
+  std::set<std::pair<std::string, std::string>> in_vain;  // the event, and the first fault
+  for (const Record& record : records) {
+    if (has_missed_event(record)) in_vain.emplace(record.trial.faults.back().when, record.trial.faults.front().move);
+  }
+  Sightings sightings;
   for (const Record& record : records) {
     // The times of a fault that waited for an event are not known beforehand.
     if (record.stage >= Stage::kConfirm || record.stage == Stage::kEvent || record.result.ending != Ending::kPassed ||
-        record.trial.faults.size() >= kMostFaults)
+        record.trial.faults.empty() || record.trial.faults.size() > kMostFaultsBeforeEvent)
       continue;
     std::set<std::pair<std::string, Duration>> seen;  // a fault starts on the first one that it hears
     for (const SeenEvent& event : record.result.events) {
+      if (in_vain.contains({event.name, record.trial.faults.front().move})) continue;
       const Duration cause = last_change_before(record.trial, event.at);
-      const bool is_last = record.trial.faults.empty() || cause >= record.trial.faults.back().at;
-      if (event.at >= cause && is_last && seen.emplace(event.name, cause).second)
-        occurrences_[event.name].push_back({&record.trial, event, cause});
+      if (event.at >= cause && cause >= record.trial.faults.back().at && seen.emplace(event.name, cause).second)
+        sightings[event.name].push_back({&record.trial, event, cause});
     }
   }
+  return sightings;
 }
 
-const Move* Draw::any_move(const Trial& trial, const std::function<bool(const Move&)>& fits) {
-  const Move* chosen = nullptr;
-  double sum = 0;
-  for (const auto& [label, move] : space_.moves) {
-    const bool fits_variant = (move.variant.empty() || move.variant == trial.variant) && move.not_in != trial.variant;
-    if (!fits_variant || !fits(move)) continue;
-    // Squared, because there are many more unlikely moves than likely ones.
-    sum += move.weight * move.weight;
-    if (random_.chance(move.weight * move.weight / sum)) chosen = &move;
-  }
-  return chosen;
+bool fits_variant(const Move& move, const std::string& variant) {
+  if (move.variant.empty() && move.not_in.empty()) return true;
+  const std::vector<std::string> parts = parts_of_variant(variant);
+  return (move.variant.empty() || std::ranges::count(parts, move.variant) > 0) &&
+         std::ranges::count(parts, move.not_in) == 0;
 }
 
-Duration Draw::any_length(const Move& move, bool is_random) {
+Step Draw::any_step(std::size_t index) {
+  const Alternatives& moves = row_.faults.at(index);
+  // The kind first, because a network fault has many more moves than others.
+  std::map<std::string, Alternatives> by_kind;
+  for (const Move* const move : moves) by_kind[move->component + move->kind].push_back(move);
+  const Alternatives& of_kind =
+      std::next(by_kind.begin(), static_cast<std::ptrdiff_t>(random_.below(by_kind.size())))->second;
+  const Move& move = *of_kind.at(random_.below(of_kind.size()));
+  return {move.label(), kFirstFaultAt, length_of(move)};
+}
+
+Duration Draw::length_of(const Move& move) {
   if (!move.lasts()) return {};
   // A dependency must also be away for long enough that the component under test notices.
   const Member& own = space_.members.at(move.component);
   const Member& focus = space_.members.at(space_.focus);
   const std::vector<Duration> lengths = (own.detection > focus.detection ? own : focus).lengths();
-  const Duration length = *any_of_them(random_, lengths);
-  return is_random ? std::max<Duration>(scaled(length, 0.3 + random_.unit()), std::chrono::seconds(1)) : length;
+  if (row_.stage == Stage::kRandom) return lengths.at(random_.chance(0.33) ? 2 : 1);
+  static constexpr std::array<std::size_t, 3> kNoticedLongShort{1, 2, 0};
+  const bool is_alone = row_.stage == Stage::kSingle;
+  if (row_.is_long) return lengths.back();
+  return lengths.at(is_alone || pass_ > 1 ? kNoticedLongShort.at(static_cast<std::size_t>(pass_) % 3) : 1);
 }
 
-// Both last for the length of the second, which starts at `from`. Either may end first.
-void Draw::overlap(Step& first, Step& second, Duration from) {
-  first.length = from - first.at + second.length;
-  (second.length > Duration::zero() && random_.chance(0.5) ? second : first).length += kEndsApart;
-}
-
-std::optional<Trial> Draw::chain(Trial trial, std::uint64_t faults, bool is_random) {
-  while (trial.faults.size() < faults) {
-    const Move* const move = any_move(trial, [](const Move& one) { return one.reach != Reach::kEventNode; });
-    if (move == nullptr) return std::nullopt;
-    Step step{move->label(), kFirstFaultAt, any_length(*move, is_random)};
-    if (!trial.faults.empty()) {
-      Step& last = trial.faults.back();
-      if (last.length > Duration::zero() && random_.chance(0.5)) {
-        step.at = last.at + (is_random ? kAtOnce + scaled(last.length, random_.unit()) : last.length);
-        overlap(last, step, step.at);
-      } else {
-        const std::array gaps{kAtOnce, kSoon, space_.member_of(last).noticed()};
-        step.at = trial.faults_end() + *any_of_them(random_, gaps);
-      }
+bool Draw::append(Trial& trial, Step step) {
+  const bool is_any = row_.overlap == Overlap::kAny;
+  Step& last = trial.faults.back();
+  if (is_any ? last.length > Duration::zero() && random_.chance(0.5) : row_.overlap != Overlap::kNone) {
+    step.at = last.at + (row_.stage == Stage::kRandom ? kAtOnce + scaled(last.length, random_.unit()) : last.length);
+    overlap_steps(last, step, step.at, is_any ? random_.chance(0.5) : row_.overlap == Overlap::kEndsLast);
+  } else {
+    // As soon as it can be proven.
+    for (const Duration gap : {kAtOnce, kSoon, space_.member_of(last).noticed()}) {
+      step.at = trial.faults_end() + gap;
+      if (can_follow(space_, trial.faults, space_.move_of(step), step.at)) break;
     }
-    trial.faults.push_back(std::move(step));
-  }
-  if (!make_applicable(space_, trial)) return std::nullopt;
-  return trial;
-}
-
-std::optional<Trial> Draw::action_without_flow(Trial trial) {
-  const Move* const action =
-      any_move(trial, [](const Move& one) { return one.is_action() && !one.erases && one.reach != Reach::kEventNode; });
-  if (action == nullptr) return std::nullopt;
-  const Move* const cut = any_move(trial, [&](const Move& one) {
-    // A leader without its peers or its lock cannot carry out an action, and chamber must reach it.
-    const auto is_vital = [&](const std::string& end) {
-      const Member& member = space_.members.at(one.component);
-      return end == language::kClients ||
-             (member.needs.contains(end) && !member.is_own && one.reach != Reach::kFollower);
-    };
-    return one.component == action->component && one.cuts_flow() && one.reach != Reach::kEventNode &&
-           std::ranges::none_of(one.others, is_vital);
-  });
-  if (cut == nullptr) return std::nullopt;
-  const Step step{action->label(), kFirstFaultAt + kSoon, any_length(*action, false)};
-  trial.faults = {{cut->label(), kFirstFaultAt, 2 * kSoon + step.length}, step};
-  // A load that does not need this flow must go on, and only a cut that outlasts its limit can show otherwise.
-  const auto is_independent = [&](const Load& load) { return !load.needs.contains(cut->others.front()); };
-  if (const auto load = std::ranges::find_if(space_.loads, is_independent); load != space_.loads.end())
-    trial.faults.front().length += outage_limit(space_, trial, *load) + kEndsApart;
-  return trial;
-}
-
-std::optional<Trial> Draw::at_event() {
-  if (occurrences_.empty()) return std::nullopt;
-  const Occurrence& seen = *any_of_them(random_, any_of_them(random_, occurrences_)->second);
-  Trial trial = *seen.trial;
-  const std::string component = component_named_by(seen.event.name);
-  const Move* const move = any_move(trial, [&](const Move& one) {
-    // A team's service has no events of its own, so it is hit at those of its dependencies.
-    if (space_.members.at(space_.focus).is_own) return one.component == space_.focus;
-    return one.component == component && one.reach != Reach::kFollower && one.reach != Reach::kSeveral && !one.erases &&
-           !one.is_action();
-  });
-  if (move == nullptr || !can_follow(space_, trial.faults, *move, seen.event.at)) return std::nullopt;
-  // It must be listening before the cause, and the event may come later than it did.
-  Step step{.move = move->label(),
-            .at = seen.cause - kAtOnce,
-            .length = any_length(*move, false),
-            .when = seen.event.name,
-            .within = scaled(seen.event.at - seen.cause, 1.3) + kSoon,
-            .after = std::chrono::floor<std::chrono::milliseconds>(seen.event.length * (0.8 * random_.unit()))};
-  if (!trial.faults.empty()) {
-    Step& last = trial.faults.back();
-    if (seen.event.at < last.at + last.length) overlap(last, step, scaled(seen.event.at + step.after, 1));
   }
   trial.faults.push_back(std::move(step));
+  return make_applicable(space_, trial);
+}
+
+void Draw::add_action(Trial& trial) {
+  Step& around = trial.faults.front();
+  const std::vector<std::string>& ends = space_.move_of(around).others;
+  Step action = any_step(1);
+  action.at = around.at + (ends.empty() ? std::max(around.length, kSoon) : kSoon);
+  around.length = action.at - around.at + action.length + kSoon;
+  trial.faults.push_back(std::move(action));
+  // A load that does not need this flow must go on, and only a cut that outlasts its limit can show otherwise.
+  const auto is_independent = [&](const Load& load) { return !ends.empty() && !load.needs.contains(ends.front()); };
+  if (const auto load = std::ranges::find_if(space_.loads, is_independent); load != space_.loads.end())
+    trial.faults.front().length += outage_limit(space_, trial, *load) + kEndsApart;
+}
+
+std::optional<Trial> Draw::finished(Trial trial) const {
+  const auto fits = [&](const Step& step) { return fits_variant(space_.move_of(step), trial.variant); };
+  if (!std::ranges::all_of(trial.faults, fits)) return std::nullopt;
+  // Such a fault seldom needs all of its wait, and the load goes on anyway while requests fail.
+  if (trial.faults.back().within >= kSoon && row_.moment == nullptr) trial.calm = Trial().calm - kSoon;
   return trial;
 }
 
-std::optional<Trial> Draw::trial(Stage stage) {
-  if (stage == Stage::kEvent) return at_event();
-  const Variant& variant = *any_of_them(random_, variants_);
-  const Trial empty{.variant = variant.name, .settings = variant.settings, .clients_wait = random_.chance(0.2)};
-  if (stage == Stage::kFlow) return action_without_flow(empty);
-  if (stage == Stage::kSingle) return chain(empty, 1, false);
-  return chain(empty, 2 + random_.below(kMostFaults - 1), stage == Stage::kRandom);
+std::optional<Trial> Draw::in_variant(Trial trial) {
+  Step first = any_step(0);
+  trial.clients_wait = pass_ > 0 && random_.chance(0.3);
+  if (row_.moment != nullptr) {
+    Step step = row_.moment->timing;
+    step.move = first.move;
+    step.length = first.length;
+    if (pass_ > 0) step.after += std::chrono::milliseconds(random_.below(300));
+    trial.faults = {step};
+    return finished(std::move(trial));
+  }
+  trial.faults = {std::move(first)};
+  if (row_.stage == Stage::kFlow) {
+    add_action(trial);
+    // A follower that is away may be the only node that could take over.
+    const Step& action = trial.faults.back();
+    if (space_.move_of(trial.faults.front()).others.empty() &&
+        !can_follow(space_, std::span(trial.faults).first(1), space_.move_of(action), action.at))
+      return std::nullopt;
+  }
+  while (trial.faults.size() < row_.faults.size()) {
+    if (!append(trial, any_step(trial.faults.size()))) return std::nullopt;
+  }
+  return finished(std::move(trial));
+}
+
+std::optional<Trial> Draw::after(const Sighting& seen) {
+  Trial trial = *seen.trial;
+  trial.calm = Trial().calm;
+  Step step = any_step(row_.faults.size() - 1);
+  if (!can_follow(space_, trial.faults, space_.move_of(step), seen.event.at)) return std::nullopt;
+  // It must be listening before the cause, and the event may come later than it did.
+  step.at = seen.cause - kAtOnce;
+  step.when = seen.event.name;
+  step.within = scaled(seen.event.at - seen.cause, 1.3) + kSoon;
+  step.after = std::chrono::floor<std::chrono::milliseconds>(seen.event.length * (0.2 + 0.6 * random_.unit()));
+  std::vector<Step> added;
+  if (row_.faults.size() > 1) {
+    step.after += std::chrono::seconds(1);
+    added.push_back({any_step(0).move, step.at, step.after + kAtOnce, step.when, step.within});
+  }
+  Step& last = trial.faults.back();
+  if (seen.event.at < last.at + last.length)
+    overlap_steps(last, step, scaled(seen.event.at + step.after, 1), random_.chance(0.5));
+  added.push_back(std::move(step));
+  trial.faults.insert(trial.faults.end(), added.begin(), added.end());
+  return finished(std::move(trial));
 }
 
 }  // namespace chamber::explore

@@ -1,38 +1,48 @@
-// Random trials of each stage. The planner draws many, and runs the one that covers most.
+// Turns a row of the table into a trial: it chooses among the row's moves, and gives them their times.
 #pragma once
 
 #include "harness/base/random.h"
-#include "harness/explore/plan/space.h"
+#include "harness/explore/plan/table.h"
 
 namespace chamber::explore {
 
+// An event, and a trial that leads to it.
+struct Sighting {
+  const Trial* trial;
+  SeenEvent event;
+  Duration cause;  // the last start or end of a fault before it
+};
+// By event. It points into the records, and omits the faults after which a trial waited for the event in vain.
+using Sightings = std::map<std::string, std::vector<Sighting>>;
+[[nodiscard]] Sightings sightings_in(const Records& records);
+
+[[nodiscard]] bool has_missed_event(const Record& record);
+
+// Whether the variant allows the move.
+[[nodiscard]] bool fits_variant(const Move& move, const std::string& variant);
+
 class Draw {
  public:
-  // `space` and `records` must outlive it. `variants` is not empty.
-  Draw(const Space& space, std::vector<Variant> variants, const Records& records, Random random);
+  // `pass` is how often the row was covered before. The first has faults that get noticed, and later ones vary.
+  Draw(const Space& space, const Row& row, int pass, Random& random)
+      : space_(space), row_(row), pass_(pass), random_(random) {}
 
-  // Nothing if this draw's faults exclude each other, or the stage has nothing to offer.
-  [[nodiscard]] std::optional<Trial> trial(Stage stage);
+  // `trial` has only a variant. Nothing if the chosen faults exclude each other or do not fit it.
+  [[nodiscard]] std::optional<Trial> in_variant(Trial trial);
+  // For a row with an event.
+  [[nodiscard]] std::optional<Trial> after(const Sighting& seen);
 
  private:
-  struct Occurrence {
-    const Trial* trial;
-    SeenEvent event;
-    Duration cause;  // the last start or end of a fault before it
-  };
-
-  // By weight. Null if none fits.
-  const Move* any_move(const Trial& trial, const std::function<bool(const Move&)>& fits);
-  Duration any_length(const Move& move, bool is_random);
-  void overlap(Step& first, Step& second, Duration from);
-  std::optional<Trial> chain(Trial trial, std::uint64_t faults, bool is_random);
-  std::optional<Trial> action_without_flow(Trial trial);
-  std::optional<Trial> at_event();
+  Step any_step(std::size_t index);
+  Duration length_of(const Move& move);
+  bool append(Trial& trial, Step step);
+  void add_action(Trial& trial);
+  [[nodiscard]] std::optional<Trial> finished(Trial trial) const;
 
   const Space& space_;
-  std::vector<Variant> variants_;
-  std::map<std::string, std::vector<Occurrence>> occurrences_;  // by event, so that rare ones get their turn
-  Random random_;
+  const Row& row_;
+  const int pass_;
+  Random& random_;
 };
 
 }  // namespace chamber::explore

@@ -11,66 +11,79 @@
 namespace chamber::explore {
 namespace {
 
-struct Aim {
-  std::string target;
-  double weight = 1;
-};
-
 std::vector<ListedFault> faults_of_any_node() {
-  return {{"kill", "", {}, 1},
-          {"partition", "", {}, 1},
-          {"pause", "", {}, 0.9},
-          {"restart", "", {}, 0.7},
-          {"lose_power", "", {}, 0.6},
-          {"fill_disk", "", {}, 0.5},
-          {"lose_power", "", {{"keeps", "50%"}}, 0.3},
-          {"partition", "", {{"direction", "in"}}, 0.3},
-          {"partition", "", {{"direction", "out"}}, 0.3},
-          {"delay", "", {{"add", "300ms"}}, 0.3},
-          {"stall_disk", "", {}, 0.3},
-          {"fail_disk", "", {{"calls", "writes"}}, 0.3},
-          {"fail_disk", "", {{"calls", "syncs"}}, 0.2},
-          {"break_names", "", {}, 0.2},
-          {"loss", "", {{"share", "30%"}}, 0.15},
-          {"skew_clock", "", {{"by", "20s"}}, 0.15},
-          {"limit_memory", "", {}, 0.1}};
+  return {{"kill"},
+          {"partition"},
+          {"pause"},
+          {"restart"},
+          {"lose_power"},
+          {"lose_power", "", {{"keeps", "50%"}}},
+          {"partition", "", {{"direction", "in"}}},
+          {"partition", "", {{"direction", "out"}}},
+          {"delay", "", {{"add", "300ms"}}},
+          {"loss", "", {{"share", "30%"}}},
+          {"fill_disk"},
+          {"stall_disk"},
+          {"fail_disk", "", {{"calls", "writes"}}},
+          {"fail_disk", "", {{"calls", "syncs"}}},
+          {"break_names"},
+          {"skew_clock", "", {{"by", "20s"}}},
+          {"skew_clock", "", {{"by", "20s"}, {"behind", "true"}}},
+          {"limit_memory"}};
 }
 
-// The most important first.
-std::vector<Aim> aims_at(const std::string& component, const Member& member) {
-  std::vector<Aim> aims;
+std::vector<std::string> aims_at(const std::string& component, const Member& member) {
+  std::vector<std::string> aims;
   if (!member.leader.empty()) {
-    aims.push_back({member.leader});
+    aims.push_back(member.leader);
     for (const language::TargetSpec& target : language::standard_vocabulary().targets) {
       const bool is_one = target.is_role || (target.name.ends_with(".one") && target.name != component + ".one");
       if (target.component == component && is_one && target.name != member.leader &&
           target.name.find(".event_") == std::string::npos)
-        aims.push_back({target.name, 0.9});
+        aims.push_back(target.name);
     }
   } else {
     // A team's nodes may have roles that chamber does not know.
     const std::int64_t named = std::min<std::int64_t>(member.nodes, member.is_own ? 3 : 2);
-    for (std::int64_t i = 0; i < named; ++i)
-      aims.push_back({fmt::format("{}-{}", component, i), 1 - 0.15 * static_cast<double>(i)});
+    for (std::int64_t i = 0; i < named; ++i) aims.push_back(fmt::format("{}-{}", component, i));
   }
-  if (member.nodes > 1) aims.push_back({component + ".all", 0.6});
+  if (member.nodes > 1) aims.push_back(component + ".all");
   return aims;
 }
 
 Reach reach_of(const std::string& target, const std::string& component, const Member& member) {
   if (target.empty()) return Reach::kComponent;
+  if (target == component + ".event_node") return Reach::kEventNode;
   if (member.nodes == 1 || target == component + ".one" || target.find('.') == std::string::npos) return Reach::kNode;
   if (target == component + ".all") return Reach::kSeveral;
-  if (target == component + ".event_node") return Reach::kEventNode;
   return target == member.leader ? Reach::kLeader : Reach::kFollower;
 }
 
 std::string effect_of(const Move& move) {
   const language::FaultEffects& effects = move.spec->effects;
+  const auto given = [&](const char* name) { return move.parameters.contains(name) ? move.parameters.at(name) : ""; };
+  const auto word = [&](const char* before, const char* name) {
+    return given(name).empty() ? "" : before + given(name);
+  };
+  if (move.is_action()) return move.kind;
   if (move.erases) return "erase";
-  if (effects.ends_processes) return "stop";
-  if (effects.on_links) return fmt::format("{} {}", effects.silences ? "cut" : "slow", fmt::join(move.others, " "));
+  if (!given("program").empty()) return move.kind + " " + given("program");
+  if (effects.loses_unsynced_data) return "power loss";
+  if (effects.ends_processes) return move.lasts() ? kStopEffect : kRestartEffect;
+  if (effects.on_links) {
+    const std::string ends = move.others.empty() ? "" : fmt::format(" to {}", fmt::join(move.others, ","));
+    return (effects.silences ? kCutEffect : "slow") + word(" ", "direction") + ends + word(" port ", "port");
+  }
+  if (move.kind == "fill_disk" || move.kind == "fail_disk")
+    return given("calls") == "syncs" ? "sync errors" : "write errors";
+  if (move.kind == "skew_clock") return given("behind").empty() ? "clock ahead" : "clock behind";
   return move.kind;
+}
+
+// Targets that cannot be told apart have the same one.
+std::string node_of(const Move& move, const Member& member) {
+  if (move.reach == Reach::kNode || move.reach == Reach::kComponent) return move.component;
+  return move.reach == Reach::kFollower && member.nodes == 2 ? move.component + "'s follower" : move.target;
 }
 
 // One for each thing that the component connects to.
@@ -121,15 +134,17 @@ std::vector<ListedFault> faults_on(const Space& space, const std::string& compon
       return language::standard_vocabulary().fault(fault.kind)->effects.on_links;
     });
   }
-  const double of_flow = member.is_own ? 1 : 0.5;
   for (const auto& flow : flows) {
-    faults.push_back({"partition", "", flow, of_flow});
-    faults.push_back({"partition", "", flow, 0.4 * of_flow});
-    faults.back().parameters["direction"] = "in";  // requests arrive, and their answers are lost
-    faults.push_back({"delay", "", flow, 0.4 * of_flow});
-    faults.back().parameters["add"] = "300ms";
+    faults.push_back({"partition", "", flow});
+    // With `in`, requests arrive and their answers are lost. With `out`, they arrive late.
+    for (const char* const direction : {"in", "out"})
+      faults.emplace_back(ListedFault{"partition", "", flow}).parameters["direction"] = direction;
+    faults.emplace_back(ListedFault{"delay", "", flow}).parameters["add"] = "300ms";
   }
-  if (component == space.focus) faults.push_back({"partition", "", {{"to", language::kClients}}, 0.3 * of_flow});
+  if (component == space.focus) faults.push_back({"partition", "", {{"to", language::kClients}}});
+  // It makes an activity that copies data last long enough to be interrupted.
+  if (component == space.focus && !member.is_own)
+    faults.push_back({"thin", component + ".event_node", {{"per_second", "1MiB"}}});
   faults.insert(faults.end(), listed.begin(), listed.end());
   return faults;
 }
@@ -151,18 +166,18 @@ Result<std::vector<Move>> moves_of(const Space& space, const std::string& compon
     if (spec == nullptr) return fail(ErrorKind::kHarness, "{}'s explore.yaml: no fault {}", component, fault.kind);
     const bool needs_disk = spec->effects.occupies == "disk" || spec->effects.loses_unsynced_data;
     if (needs_disk && !language::standard_vocabulary().component(component)->has_volume) continue;
-    std::vector<Aim> aims{{fault.target}};
+    std::vector<std::string> aims{fault.target};
     if (spec->takes_target && fault.target.empty()) {
       aims = aims_at(component, member);
       const bool interrupts = spec->effects.ends_processes || spec->effects.silences;
       if (interrupts && !fault.erases && !space.members.at(space.focus).is_own)
-        aims.push_back({component + ".event_node"});
+        aims.push_back(component + ".event_node");
     }
-    for (const Aim& aim : aims) {
-      Move move{fault, component, reach_of(aim.target, component, member), other_ends(fault), "", spec};
-      move.target = aim.target;
-      move.weight *= aim.weight;
-      move.effect = component + " " + effect_of(move);
+    for (const std::string& aim : aims) {
+      Move move{fault, component, reach_of(aim, component, member), other_ends(fault), "", "", spec};
+      move.target = aim;
+      move.effect = effect_of(move);
+      move.node = node_of(move, member);
       // Faults on all nodes stop them, or cut them off from something else.
       const bool fits_all = spec->effects.on_links ? !move.others.empty() : spec->effects.occupies.empty();
       if ((move.reach != Reach::kSeveral || fits_all) && (!move.erases || member.tolerates > 0))

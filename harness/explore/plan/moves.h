@@ -5,7 +5,7 @@
 
 namespace chamber::explore {
 
-// Some may not fit the stack or the machine. The weights are for a search of this component itself.
+// Some may not fit the stack or the machine.
 [[nodiscard]] Result<std::vector<Move>> moves_of(const Space& space, const std::string& component,
                                                  const std::vector<ListedFault>& listed);
 

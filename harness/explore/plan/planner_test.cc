@@ -1,8 +1,10 @@
 #include "fixtures/registry/registry.h"
 #include "harness/explore/plan/conflicts.h"
 #include "harness/explore/plan/scenario_text.h"
+#include "harness/explore/report/summary.h"
 #include "harness/explore/test_search.h"
 #include "harness/history/test_files.h"
+#include "scenarios/language/events/trigger.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber::explore {
@@ -11,6 +13,8 @@ namespace {
 using std::chrono_literals::operator""s;
 using testing::ElementsAre;
 using testing::Key;
+using testing::StartsWith;
+using std::chrono_literals::operator""min;
 
 std::multiset<std::string> with_faults_in(const Records& records) {
   std::multiset<std::string> texts;
@@ -85,8 +89,8 @@ TEST(ExplorePlanner, NeverSealsAStandbyThatUnsealsItself) {
   Space space = space_of({"vault-leader-killed"});
   std::erase_if(space.moves, [](const auto& one) { return one.second.kind != "vault.seal"; });
   std::set<std::string> sealed;
-  for (const Record& record : searched(space, 3, always_passes)) {
-    if (record.trial.variant != "transit-seal") continue;
+  for (const Record& record : searched(space, 10, always_passes)) {
+    if (!is_part_of({"transit-seal"}, parts_of_variant(record.trial.variant))) continue;
     for (const Step& step : record.trial.faults) sealed.insert(space.move_of(step).target);
   }
   EXPECT_THAT(sealed, ElementsAre("vault.leader"));
@@ -163,29 +167,143 @@ TEST(ExplorePlanner, ShardsShareNoTrialWhateverTheirSeeds) {
   for (const std::string& trial : first) EXPECT_FALSE(second.contains(trial)) << trial;
 }
 
-TEST(ExplorePlanner, OneShardGetsAllEventsOfATrial) {
-  const Space space = space_of({.like = "vault-step-down", .vary = false});
-  Records ended(3);  // the baseline, and the two turns before that of the events
-  ended[1].stage = ended[2].stage = Stage::kSingle;
-  ended[1].trial.faults = {{"kill vault.leader", 2s, 10s}};
-  ended[1].result.events = {{"vault.elected", 4s}};
-  ended[2].trial.faults = {{"pause vault.leader", 2s, 10s}};
-  int aiming = 0;
-  for (int shard = 1; shard <= 3; ++shard)
-    aiming += next_trial(space, {1, shard, 3}, ended, {}).value().stage == Stage::kEvent ? 1 : 0;
-  EXPECT_EQ(aiming, 1);
+TEST(ExploreTable, HasOneRowForMovesThatHitTheSameNodeInTheSameWay) {
+  const auto moves_of_row = [](const Space& space, const std::string& name) {
+    const std::vector<Row> rows = table_of(space);
+    std::vector<std::string> labels;
+    for (const Row& row : rows) {
+      for (const Move* const move : row.name == name ? row.faults.front() : Alternatives())
+        labels.push_back(move->label());
+    }
+    return labels;
+  };
+  const Space two = space_of({"postgres-switchover", "", {"stack.postgres.nodes=2"}});
+  EXPECT_THAT(moves_of_row(two, "stop postgres's follower"),
+              ElementsAre("kill postgres.replica.one", "kill postgres.sync"));
+  EXPECT_THAT(moves_of_row(two, "clock behind postgres.primary"), testing::SizeIs(1));
+  EXPECT_THAT(moves_of_row(space_of({"postgres-switchover"}), "stop postgres.sync"), ElementsAre("kill postgres.sync"));
 }
 
-TEST(ExplorePlanner, DropsAVariantThatFailsWithoutAFault) {
+TEST(ExplorePlanner, TriesEachRowOnceBeforeAnyTwice) {
+  const Space space = space_of({.like = "vault-step-down", .vary = false});
+  Records records = searched(space, 55, always_passes);
+  std::ranges::sort(records, {}, &Record::number);
+  std::set<std::string> first_pass;
+  bool has_repeated = false;
+  for (const Record& record : records) {
+    if (first_pass.insert(record.row).second) {
+      EXPECT_FALSE(has_repeated) << record.row;
+    } else {
+      has_repeated = true;
+    }
+    const Duration length = record.stage == Stage::kSingle ? record.trial.faults.front().length : Duration();
+    EXPECT_TRUE(has_repeated || length == Duration() || length >= space.members.at("vault").noticed()) << record.row;
+  }
+  EXPECT_TRUE(has_repeated);
+  EXPECT_THAT(first_pass, testing::IsSupersetOf({"cut vault.leader, then stop vault.leader", "power loss vault.all",
+                                                 "stop vault.leader, outlasted by pause vault.leader",
+                                                 "a follower away, around vault.rekey"}));
+}
+
+TEST(ExplorePlanner, FirstCutsTheConnectionsOfAServiceInEachDirection) {
+  for (const std::uint64_t seed : {1U, 2U, 3U}) {
+    std::set<std::string> first;
+    for (const Record& record : searched(space_of({"shop"}), 1, always_passes, {seed})) {
+      if (record.number <= 4 && record.stage != Stage::kBaseline) first.insert(record.row);
+    }
+    EXPECT_THAT(first, ElementsAre(StartsWith("cut in to "), StartsWith("cut out to "), StartsWith("cut to ")));
+  }
+}
+
+TEST(ExploreCells, TakeSixTrialsOrUntilASymptomAndHaveWhatTheirFaultsNeed) {
   const Space space = space_of({"vault-step-down"});
+  const Records records = searched(space, 20, [](const Record& one) { return failure_if(one.number == 9); });
+  std::map<int, std::vector<const Record*>> cells;
+  for (const Record& record : records) cells[record.cell].push_back(&record);
+  EXPECT_GT(records.size(), 4 * cells.size());
+  for (const auto& [number, trials] : cells) {
+    EXPECT_TRUE(std::ssize(trials) <= kTrialsOfCell || trials.back()->ended > 19min);
+    for (const Record* const record : trials) {
+      EXPECT_EQ(record->trial.settings, trials.front()->trial.settings);
+      EXPECT_TRUE(std::ranges::includes(trials.front()->equipment, equipment_for(space, record->trial.faults)));
+      EXPECT_TRUE(record->result.symptoms.empty() || record == trials.back());
+      EXPECT_TRUE(record->stage < Stage::kConfirm || record->has_new_cell());
+    }
+  }
+}
+
+TEST(ExploreCells, AreAddedWhileTheMachineHasRoom) {
+  const Space space = space_of({"shop"});
+  const auto trials_with = [&](std::size_t cells) {
+    return searched(space, 5, always_passes, {}, {}, {.cells = cells}).size();
+  };
+  EXPECT_EQ(trials_with(0), trials_with(2));
+  EXPECT_GT(2 * trials_with(4), 3 * trials_with(2));
+}
+
+TEST(ExplorePlanner, RepeatsABusyTrialAndDoesNotCountIt) {
+  const Space space = space_of({"shop"});
+  const Records records = searched(
+      space, 1, [](const Record& one) { return TrialResult{one.number == 2 ? Ending::kBusy : Ending::kPassed}; });
+  const auto busy = std::ranges::find(records, 2, &Record::number);
+  EXPECT_EQ(std::ranges::count(records, busy->row, &Record::row), 2);
+  EXPECT_EQ(summarise(space, {*busy}, {}).coverage.rows, 0);
+}
+
+TEST(ExploreCells, UseAllTheTimeAfterATrialThatTookLong) {
+  const Space space = space_of({"shop"});
+  Record slow{.number = 1,
+              .stage = Stage::kSingle,
+              .trial = {.faults = {{"kill shop-0", 2s, 2s}}},
+              .result = {Ending::kError},
+              .took = 150s};
+  EXPECT_GT(searched(space, 2, always_passes, {}, {slow}).back().ended, 105s);
+}
+
+TEST(ExplorePlanner, DropsSettingsThatFailWithoutAFault) {
+  const Space space = space_of({"vault-step-down"});
+  const auto has_it = [](const Record& one) { return is_part_of({"short-log"}, parts_of_variant(one.trial.variant)); };
   const Records records =
-      searched(space, 4, [](const Record& record) { return failure_if(record.trial.variant == "short-log"); });
-  EXPECT_EQ(std::ranges::count(records, "short-log", [](const Record& one) { return one.trial.variant; }), 2);
+      searched(space, 10, [&](const Record& one) { return failure_if(has_it(one), SymptomKind::kDowntime); });
+  EXPECT_TRUE(std::ranges::any_of(records, has_it));
+  for (const Record& record : records) EXPECT_TRUE(!has_it(record) || record.stage == Stage::kBaseline);
   EXPECT_TRUE(findings_of(space, records).empty());
 }
 
+TEST(ExploreRunbook, AimsOneFaultAtEachStepAndBetweenThemInNewCells) {
+  const Space space = space_of({"vault-older-snapshot-restored"});
+  std::set<std::string> moments;
+  for (const Record& record : searched(space, 30, always_passes)) {
+    EXPECT_TRUE(record.has_new_cell());
+    EXPECT_EQ(record.trial.faults.size(), record.stage == Stage::kBaseline ? 0U : 1U);
+    for (const Step& step : record.trial.faults) moments.insert(step.when);
+    const language::Scenario scenario = read_trial(space, record.trial).value().scenario;
+    EXPECT_EQ(scenario.setup.size(), 1U);
+    EXPECT_EQ(scenario.faults.size(), 4 + record.trial.faults.size());
+  }
+  EXPECT_THAT(moments, ElementsAre("{end_of: backup}", "{end_of: logins}", "{end_of: revocation}", "{start_of: backup}",
+                                   "{start_of: logins}", "{start_of: restore}", "{start_of: revocation}"));
+  for (const char* const other : {"postgres-rebooted-in-maintenance", "vault-dead-voter-removed"})
+    EXPECT_GT(searched(space_of({other}), 5, always_passes).size(), 5U) << other;
+}
+
+TEST(ExploreRunbook, KeepsTheOrderOfStepsThatHaveFixedTimes) {
+  const TestFolder folder;
+  write_bytes(folder / "ours.yaml", R"(stack: {vault: 3}
+load: [{workload: vault.register, rate: 10/s}]
+faults:
+  - {at: 2s, do: run, command: "vault status | grep -q 'a: b'"}
+  - {at: 5s, do: run, command: [vault, status]}
+duration: 10s
+)");
+  const language::Scenario scenario = read_trial(space_of({(folder / "ours.yaml").string()}), {}).value().scenario;
+  EXPECT_EQ(scenario.faults.at(0).parameters.get<std::string>("command").value(), "vault status | grep -q 'a: b'");
+  EXPECT_EQ(language::to_text(**scenario.faults.at(1).when), "{end_of: step-1}");
+  EXPECT_EQ(scenario.faults.at(1).delay(), 3s);
+}
+
 TEST(ExplorePlanner, AimsAtTheActivitiesThatItSaw) {
-  const Records records = searched(space_of({"postgres-switchover"}), 8, [](const Record& record) {
+  const Records records = searched(space_of({"postgres-switchover"}), 30, [](const Record& record) {
     if (record.stage != Stage::kSingle) return TrialResult();
     return TrialResult{.events = {{"postgres.rewind_started", record.trial.faults_end() + 4s, 1s}}};
   });
@@ -195,6 +313,18 @@ TEST(ExplorePlanner, AimsAtTheActivitiesThatItSaw) {
   const Duration event = aimed->trial.faults[0].latest_end() + 4s;
   EXPECT_EQ(step.when, "postgres.rewind_started");
   EXPECT_TRUE(step.at < event && event < step.at + step.within && step.after < 1s) << aimed->trial.text();
+}
+
+TEST(ExplorePlanner, WaitsForAMissedEventOnceMoreAfterOtherFaults) {
+  const Records records = searched(space_of({.like = "vault-step-down", .vary = false}), 10, [](const Record& record) {
+    if (record.stage == Stage::kEvent) return TrialResult{Ending::kInconclusive, "vault.setup_started did not come"};
+    return TrialResult{.events = {{"vault.setup_started", record.trial.faults_end() + 4s, 1s}}};
+  });
+  const auto first = std::ranges::find(records, Stage::kEvent, &Record::stage);
+  ASSERT_NE(first, records.end());
+  const auto second = std::ranges::find(first + 1, records.end(), first->row, &Record::row);
+  ASSERT_NE(second, records.end());
+  EXPECT_NE(second->trial.faults.front().move, first->trial.faults.front().move);
 }
 
 TEST(ExplorePlanner, StopsDrawingAKnownDefectAfterTwoHits) {
@@ -208,30 +338,14 @@ TEST(ExplorePlanner, StopsDrawingAKnownDefectAfterTwoHits) {
       2);
 }
 
-// Two thirds of a search of 20 minutes.
-TEST(ExplorePlanner, PairsTheMainFaultsOfAServiceAndItsDatabaseEarly) {
+TEST(ExplorePlanner, CombinesAServicesRestartAndItsOutagesWithinFiveMinutes) {
   const Space space = space_of({"shop"});
-  const auto kind_of = [&](const Step& step) -> std::string {
-    const Move& move = space.move_of(step);
-    const bool stops = move.spec->effects.ends_processes;
-    if (move.component == "shop" && (stops || move.kind == "pause")) return stops ? "stop" : "pause";
-    if (move.component == "shop") return move.cuts_flow() && move.others.size() == 2 ? "cut" : "";
-    return move.target == "postgres.primary" && (stops || move.spec->effects.silences) ? "database" : "";
-  };
   for (const std::uint64_t seed : {1U, 2U, 3U}) {
-    std::set<std::string> pairs;
-    for (const Record& record : searched(space, 13, always_passes, {seed})) {
-      const std::vector<Step>& steps = record.trial.faults;
-      for (std::size_t i = 1; i < steps.size(); ++i) {
-        const bool overlaps = steps[i].at < steps[i - 1].at + steps[i - 1].length;
-        pairs.insert(kind_of(steps[i - 1]) + (overlaps ? " with " : " then ") + kind_of(steps[i]));
-      }
-    }
-    EXPECT_THAT(pairs, testing::IsSupersetOf({"stop then stop", "stop then cut", "cut with stop", "cut then stop",
-                                              "cut then cut", "stop then database", "stop with database",
-                                              "database with stop", "database then stop", "database then database",
-                                              "pause with database", "cut with database"}))
-        << seed;
+    std::set<std::string> rows;
+    for (const Record& record : searched(space, 5, always_passes, {seed}, {}, {17s, 2s, 2})) rows.insert(record.row);
+    EXPECT_THAT(rows, testing::IsSupersetOf(
+                          {"stop shop", "power loss shop", "stop postgres.primary", "stop shop, then stop shop"}));
+    EXPECT_THAT(rows, testing::Contains(testing::EndsWith(", around stop shop")));
   }
 }
 

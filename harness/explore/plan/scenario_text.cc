@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "harness/document/parse.h"
+#include "scenarios/words/words.h"
 
 namespace chamber::explore {
 namespace {
@@ -69,10 +70,13 @@ bool is_tolerated(const Space& space, const Step& step) {
          move.reach != Reach::kSeveral && !is_partial;
 }
 
-// A load that is shorter than a team's `staleness` limit could not exceed it.
-Duration load_length(const Trial& trial, const document::Node* checks) {
-  Duration length = trial.duration();
+}  // namespace
+
+Duration load_length(const Space& space, const Trial& trial) {
+  Duration length = std::max(trial.duration(), space.runbook_length + trial.calm - Trial().calm);
+  const document::Node* const checks = space.base.find("checks");
   if (checks == nullptr) return length;
+  // A load that is shorter than a team's `staleness` limit could not exceed it.
   for (const document::Node& check : checks->items) {
     const document::Node* const written = check.find("at_most");
     if (check.find("staleness") == nullptr || written == nullptr) continue;
@@ -82,7 +86,27 @@ Duration load_length(const Trial& trial, const document::Node* checks) {
   return length;
 }
 
-}  // namespace
+std::set<std::string> equipment_for(const Space& space, const std::vector<Step>& faults) {
+  std::set<std::string> overrides;
+  for (const Step& step : faults) {
+    const Move& move = space.move_of(step);
+    const auto needs = [&](Capability one) { return language::standard_vocabulary().fault_requires(move.kind, one); };
+    if (needs(Capability::kPowerLoss) || needs(Capability::kDiskFaults))
+      overrides.insert(fmt::format("stack.{}.can_lose_power=true", move.component));
+    if (needs(Capability::kMemoryLimits))
+      overrides.insert(fmt::format("stack.{}.can_limit_memory=true", move.component));
+  }
+  return overrides;
+}
+
+std::set<std::string> standard_equipment(const Space& space) {
+  std::vector<Step> faults;
+  for (const auto& [label, move] : space.moves) {
+    if (space.is_of_service() && move.component == space.focus && move.spec->effects.loses_unsynced_data)
+      faults.push_back({label});
+  }
+  return equipment_for(space, faults);
+}
 
 Duration scaled(Duration time, double factor) {
   return std::chrono::milliseconds(100 * std::llround(seconds(time) * factor * 10));
@@ -117,6 +141,8 @@ Duration outage_limit(const Space& space, const Trial& trial, const Load& load) 
     budget = std::max(budget, is_silent ? member.silent_budget : member.budget);
   }
   Duration limit = scaled(budget, 2 * trial.slowdown);
+  // Its steps may stop the service for as long as they like.
+  if (space.is_runbook()) return limit + std::max(space.runbook_length, trial.faults_end());
   if (felt.faults.empty()) return limit;
   // A request that hangs counts until its client gives up.
   if (is_silent) limit += client_timeout(trial, load);
@@ -149,13 +175,13 @@ Result<std::string> scenario_text(const Space& space, const Trial& trial, const 
   }
   std::string text = fmt::format("name: {}\nabout: {}\nstack:\n{}load:\n{}", name, yaml_string(about),
                                  block_yaml(keys.find("stack")), block_yaml(keys.find("load")));
-  if (!trial.faults.empty()) text += "faults:\n";
+  if (const std::string setup = block_yaml(keys.find("setup")); !setup.empty()) text += "setup:\n" + setup;
+  if (space.is_runbook() || !trial.faults.empty()) text += "faults:\n" + block_yaml(keys.find("faults"));
   for (const Step& step : trial.faults) text += fault_yaml(step, space.move_of(step));
   // The examination of the nodes already waits until they have caught up.
   const document::Node* const settle = keys.find("settle");
-  text +=
-      fmt::format("duration: {}\nsettle: {}\nchecks:\n{}", document::to_text(load_length(trial, keys.find("checks"))),
-                  settle == nullptr ? "0s" : flow_yaml(*settle), checks);
+  text += fmt::format("duration: {}\nsettle: {}\nchecks:\n{}", document::to_text(load_length(space, trial)),
+                      settle == nullptr ? "0s" : flow_yaml(*settle), checks);
   for (const char* const key : {"skip_invariants", "timeouts"}) {
     if (const std::string block = block_yaml(keys.find(key)); !block.empty())
       text += fmt::format("{}:\n{}", key, block);

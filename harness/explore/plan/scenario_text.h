@@ -10,6 +10,14 @@ namespace chamber::explore {
 // An error if the language refuses it.
 [[nodiscard]] Result<language::ReadScenario> read_trial(const Space& space, const Trial& trial);
 
+// The scenario's `duration`.
+[[nodiscard]] Duration load_length(const Space& space, const Trial& trial);
+
+// The overrides that give a cell the simulated disks and the memory limits that these faults need.
+[[nodiscard]] std::set<std::string> equipment_for(const Space& space, const std::vector<Step>& faults);
+// What every cell gets. A service's own disk costs little, and its faults should not wait for a new cell.
+[[nodiscard]] std::set<std::string> standard_equipment(const Space& space);
+
 // Twice the budget, and the time in which the faults may keep the load from being served.
 [[nodiscard]] Duration outage_limit(const Space& space, const Trial& trial, const Load& load);
 

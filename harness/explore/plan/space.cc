@@ -7,6 +7,7 @@
 #include "harness/explore/findings/known.h"
 #include "harness/explore/plan/base.h"
 #include "harness/explore/plan/moves.h"
+#include "harness/explore/plan/runbook.h"
 #include "harness/explore/plan/scenario_text.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/words/cell_stack.h"
@@ -118,16 +119,6 @@ std::vector<ListedFault> own_actions(Space& space, const Base& base, const std::
   return actions;
 }
 
-// A service feels what happens to the nodes that it talks to, and little of the rest.
-double relevance(const Space& space, const Move& move) {
-  if (move.component == space.focus) return 1;
-  if (!space.members.at(space.focus).is_own) return 0.2;
-  const auto& direct = language::standard_vocabulary().component(space.focus)->needs;
-  if (std::ranges::count(direct, move.component) == 0 || move.reach == Reach::kFollower) return 0.15;
-  const bool is_inner = move.erases || !move.spec->effects.occupies.empty() || move.parameters.contains("program");
-  return is_inner ? 0.3 : 0.9;
-}
-
 void add_moves(Space& space, const SpaceRequest& request, std::vector<Move> moves) {
   for (Move& move : moves) {
     if (const std::string why = request.why_impossible ? request.why_impossible(*move.spec) : ""; !why.empty()) {
@@ -143,7 +134,6 @@ void add_moves(Space& space, const SpaceRequest& request, std::vector<Move> move
       step.when = *event;
       step.within = kAssumedDetection;
     }
-    move.weight *= relevance(space, move);
     space.moves[step.move] = std::move(move);
     if (!read_trial(space, {.faults = {step}})) space.moves.erase(step.move);
   }
@@ -171,8 +161,9 @@ Result<Space> make_space(const SpaceRequest& request) {
   for (const language::EventSpec& event : language::standard_vocabulary().events) {
     if (space.members.contains(event.component)) space.events.push_back(event.name);
   }
+  if (!base.runbook.empty()) add_runbook(base, space);
   CHAMBER_TRY(read_trial(space, {}));
-  const bool varies = request.vary.value_or(!base.is_users);
+  const bool varies = request.vary.value_or(!base.is_users && !space.is_runbook());
   if (varies) space.resettable = base.settings;
   if (!varies) space.left_out.emplace_back("Other settings than the given ones: --vary tries them.");
   if (request.known_defects) space.known = CHAMBER_TRY(declared_defects(request.like));

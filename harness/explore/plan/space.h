@@ -22,12 +22,19 @@ enum class Reach : std::uint8_t {
   kComponent,  // an action without a target
 };
 
+// The values of Move::effect that the table of a search builds on.
+inline constexpr const char* kStopEffect = "stop";
+inline constexpr const char* kRestartEffect = "restart";
+inline constexpr const char* kPauseEffect = "pause";
+inline constexpr const char* kCutEffect = "cut";
+
 // A fault or action on a target, without its times.
 struct Move : ListedFault {
   std::string component = {};
   Reach reach = Reach::kNode;
   std::vector<std::string> others = {};  // the components at the other end of a link; empty: all
-  std::string effect = {};               // moves with the same one tend to reach the same code
+  std::string effect = {};               // "cut in to vault": moves with the same one tend to reach the same code
+  std::string node = {};                 // the same for targets that lead to the same node, or to nodes that are alike
   const language::FaultSpec* spec = nullptr;
 
   // "pause postgres.primary program=patroni"
@@ -61,6 +68,12 @@ struct Load {
   std::set<std::string> needs = {};  // the components that serve it
 };
 
+// A moment of a runbook at which a fault can start.
+struct RunbookMoment {
+  std::string name;  // "the start of backup"
+  Step timing;       // without a move and a length
+};
+
 struct Space {
   std::string focus;    // the component under test
   document::Node base;  // the keys that every trial's scenario has
@@ -71,9 +84,13 @@ struct Space {
   std::vector<std::string> events;      // that its components can log
   std::vector<std::string> resettable;  // the paths of the base's settings that may be varied
   std::vector<Explanation> known;
+  std::vector<RunbookMoment> moments;  // empty unless a runbook is searched
+  Duration runbook_length{};
   std::vector<std::string> left_out;  // one sentence each
   std::shared_ptr<const language::Reader> reader;
 
+  [[nodiscard]] bool is_runbook() const { return !moments.empty(); }
+  [[nodiscard]] bool is_of_service() const { return members.at(focus).is_own; }
   [[nodiscard]] const Move& move_of(const Step& step) const { return moves.at(step.move); }
   [[nodiscard]] const Member& member_of(const Step& step) const { return members.at(move_of(step).component); }
 };
@@ -84,6 +101,7 @@ struct SpaceRequest {
   std::vector<std::string> overrides = {};
   std::optional<bool> vary = {};  // none: unless the settings are the user's
   bool known_defects = true;
+  bool keeps_runbook = true;  // false: only its stack and load are searched, as before 0.8.0
   // Why this machine cannot inject a kind of fault. Empty or not given: it can.
   std::function<std::string(const language::FaultSpec&)> why_impossible = {};
 };

@@ -28,6 +28,7 @@ const char* verdict_word(Judgement verdict) {
 const char* standing_text(const Finding& finding) {
   static constexpr std::array kTexts{"confirmed", "seen, but not confirmed", "not confirmed yet",
                                      "dismissed: it did not repeat", "dismissed: it needs chamber's short timeouts"};
+  if (finding.is_proven && finding.standing != Standing::kConfirmed) return "proven by its history";
   return kTexts.at(static_cast<std::size_t>(finding.standing));
 }
 
@@ -36,7 +37,9 @@ Facts facts_of(const Finding& finding) {
   if (!finding.symptom.role.empty()) facts.emplace_back("Node", "a " + finding.symptom.role + " when the load began");
   if (!finding.symptom.first_error.empty()) facts.emplace_back("First error", finding.symptom.first_error);
   facts.emplace_back("Faults", finding.trial.text());
-  facts.emplace_back("Hit rate", fmt::format("{} of {} runs in new cells", finding.hits, finding.runs));
+  if (!finding.symptom.cause.empty()) facts.emplace_back("Likely cause", finding.symptom.cause);
+  facts.emplace_back("Hit rate", fmt::format("{} of {} runs{}", finding.hits, finding.runs,
+                                             finding.is_proven ? ", with the first" : " in new cells"));
   add_list(facts, "Versions", finding.versions);
   if (finding.standing != Standing::kConfirmed) return facts;
   if (!finding.is_shrunk) facts.emplace_back("Not shrunk", "fewer faults may be enough");
@@ -56,8 +59,8 @@ Facts facts_of(const Summary& summary) {
       {"Trials",
        fmt::format("{} with faults, {} of them inconclusive; {} in all, in {}", summary.searched, summary.inconclusive,
                    plural(summary.trials.size(), "run"), seconds_text(summary.seconds))},
-      {"Covered", fmt::format("{} of {} faults and actions, {}, and {} of {}", covered.faults.size(),
-                              covered.faults.size() + covered.faults_not_tried.size(),
+      {"Covered", fmt::format("{} classes of faults: {} of {} faults and actions, {}, and {} of {}", covered.rows,
+                              covered.faults.size(), covered.faults.size() + covered.faults_not_tried.size(),
                               plural(static_cast<std::uint64_t>(covered.pairs), "pair"), covered.variants.size(),
                               plural(covered.variants.size() + covered.variants_not_tried.size(), "variant"))}};
   add_list(facts, "Versions", summary.versions);
@@ -66,6 +69,8 @@ Facts facts_of(const Summary& summary) {
   add_list(facts, "Never reached", covered.events_never_reached);
   for (const Remark& known : summary.known)
     facts.emplace_back("Known", fmt::format("{}, in {}", known.text, plural(known.trials.size(), "run")));
+  for (const Remark& step : summary.failed_steps)
+    facts.emplace_back("Failed step", fmt::format("{}, in trial {}", step.text, fmt::join(step.trials, ", ")));
   for (const Remark& dropped : summary.dropped) facts.emplace_back("Dropped", dropped.text);
   for (const std::string& note : summary.left_out) facts.emplace_back("Left out", note);
   return facts;
@@ -85,8 +90,7 @@ std::string facts_html(const Facts& facts) {
 
 std::string finding_html(const Finding& finding) {
   std::string links = fmt::format("<a href=\"{}/report.html\">Report of a failed run</a>", run_path(finding.shown_by));
-  if (const std::string file = escape_markup(scenario_path(finding)); !file.empty())
-    links += fmt::format(" · <code>chamber run <a href=\"{0}\">{0}</a></code>", file);
+  links += fmt::format(" · <code>chamber run <a href=\"{0}\">{0}</a></code>", escape_markup(scenario_path(finding)));
   return fmt::format("<section class=\"card\"><h3>{} <span class=\"soft\">({})</span></h3>\n{}<p>{}</p></section>\n",
                      escape_markup(finding.name), standing_text(finding), facts_html(facts_of(finding)), links);
 }
@@ -123,8 +127,7 @@ std::string summary_text(const Summary& summary, const std::string& run, const s
     if (finding.standing == Standing::kShortTimeouts) continue;
     Facts facts = facts_of(finding);
     if (finding.is_dismissed()) facts.emplace_back("Its run", (directory / run_path(finding.shown_by)).string());
-    if (const std::string file = scenario_path(finding); !file.empty())
-      facts.emplace_back("Run it", run + " " + shell_word((directory / file).string()));
+    facts.emplace_back("Run it", run + " " + shell_word((directory / scenario_path(finding)).string()));
     text += facts_text(facts, "  ");
   }
   return text;
@@ -169,7 +172,7 @@ std::string summary_junit(const Summary& summary) {
       facts_of(summary));
   for (const Finding& finding : summary.findings) {
     const char* const unless_confirmed = finding.is_dismissed() ? "skipped" : "error";
-    add(finding.name, finding.standing == Standing::kConfirmed ? "failure" : unless_confirmed,
+    add(finding.name, finding.is_reported() ? "failure" : unless_confirmed,
         fmt::format("{}; {}", standing_text(finding), finding.symptom.summary), facts_of(finding));
   }
   for (const Remark& known : summary.known) add(known.text, "skipped", "known", {});

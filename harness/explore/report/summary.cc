@@ -14,6 +14,7 @@ Coverage coverage_of(const Space& space, const Records& records) {
   std::set<std::string> variants;
   std::set<std::string> moves;
   std::set<std::pair<std::string, std::string>> pairs;
+  std::set<std::string> rows;
   std::set<std::string> hit;
   std::set<std::string> seen;
   for (const Record& record : records) {
@@ -21,15 +22,23 @@ Coverage coverage_of(const Space& space, const Records& records) {
     if (!record.result.is_conclusive()) continue;
     const std::vector<Step>& steps = record.trial.faults;
     for (std::size_t j = 0; j < steps.size(); ++j) {
-      variants.insert(record.trial.variant);
+      const std::vector<std::string> parts = parts_of_variant(record.trial.variant);
+      variants.insert(parts.begin(), parts.end());
+      if (parts.empty()) variants.insert(kAsWritten);
+      if (!record.row.empty()) rows.insert(record.row);
       moves.insert(steps[j].move);
       hit.insert(steps[j].when);
       for (std::size_t i = 0; i < j; ++i) pairs.emplace(steps[i].move, steps[j].move);
     }
   }
-  Coverage coverage{.pairs = static_cast<int>(pairs.size())};
-  for (const Variant& variant : space.variants)
-    (variants.contains(variant.name) ? coverage.variants : coverage.variants_not_tried).push_back(variant.name);
+  Coverage coverage{.pairs = static_cast<int>(pairs.size()), .rows = static_cast<int>(rows.size())};
+  for (const Variant& variant : space.variants) {
+    if (variants.contains(variant.name)) {
+      coverage.variants.push_back(variant.name);
+    } else if (!variant.retired) {
+      coverage.variants_not_tried.push_back(variant.name);
+    }
+  }
   for (const auto& [label, move] : space.moves)
     (moves.contains(label) ? coverage.faults : coverage.faults_not_tried).push_back(label);
   for (const std::string& event : space.events) {
@@ -87,6 +96,7 @@ std::vector<int> runs_that_matter(const Summary& summary) {
   }
   for (const Record* const proof : first_proofs(summary.trials)) kept.insert(proof->number);
   for (const Remark& remark : summary.known) kept.insert(remark.trials.front());
+  for (const Remark& remark : summary.failed_steps) kept.insert(remark.trials.front());
   if (const std::vector<int> lost = trials_with_allowed_loss(summary.trials); !lost.empty()) kept.insert(lost.front());
   int undecided = 0;
   for (const Record& record : summary.trials) {
@@ -97,10 +107,15 @@ std::vector<int> runs_that_matter(const Summary& summary) {
   return {kept.begin(), kept.end()};
 }
 
-std::string unconfirmed_text(const TrialSymptom& symptom, int trial) {
-  if (symptom.type == "lost") return "Data was lost, but the loss could not be confirmed.";
-  return fmt::format("Trial {} showed {}, which could not be confirmed; see its run.", trial,
-                     symptom.kind == SymptomKind::kData ? "wrong data" : "a failure of \"" + symptom.check + "\"");
+std::string reported_text(const Summary& summary, const std::string& trials) {
+  const auto all = static_cast<std::uint64_t>(std::ranges::count_if(summary.findings, &Finding::is_reported));
+  const auto confirmed =
+      static_cast<std::uint64_t>(std::ranges::count(summary.findings, Standing::kConfirmed, &Finding::standing));
+  const auto is_loss = [](const Finding& one) { return one.is_reported() && one.symptom.type == "lost"; };
+  const char* const loss = std::ranges::any_of(summary.findings, is_loss) ? " Data was lost." : "";
+  if (all == confirmed) return fmt::format("{} in {}.{}", plural(all, "confirmed finding"), trials, loss);
+  return fmt::format("{} in {}, {} of them proven by a history with wrong data but not confirmed in new cells.{}",
+                     plural(all, "finding"), trials, all - confirmed, loss);
 }
 
 std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_is_dropped) {
@@ -108,9 +123,8 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
     return static_cast<std::uint64_t>(std::ranges::count(summary.findings, standing, &Finding::standing));
   };
   const std::string trials = plural(static_cast<std::uint64_t>(summary.searched), "trial");
-  if (count(Standing::kConfirmed) > 0)
-    return {Judgement::kFail,
-            fmt::format("{} in {}.", plural(count(Standing::kConfirmed), "confirmed finding"), trials)};
+  if (std::ranges::any_of(summary.findings, &Finding::is_reported))
+    return {Judgement::kFail, reported_text(summary, trials)};
   const auto grave_baseline = std::ranges::find_if(summary.trials, [](const Record& record) {
     const std::vector<TrialSymptom>& symptoms = record.result.symptoms;
     return record.stage == Stage::kBaseline && !symptoms.empty() && symptoms.front().kind <= SymptomKind::kCrash;
@@ -118,7 +132,8 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
   std::string doubt;
   if (const auto seen = std::ranges::find(summary.findings, Standing::kSeenOnce, &Finding::standing);
       seen != summary.findings.end()) {
-    doubt = unconfirmed_text(seen->symptom, seen->candidate);
+    doubt = fmt::format("Trial {} showed a failure of \"{}\", which could not be confirmed; see its run.",
+                        seen->candidate, seen->symptom.check);
   } else if (count(Standing::kOpen) > 0) {
     doubt = fmt::format("The search ended with {}; continue it with --resume.",
                         plural(count(Standing::kOpen), "unconfirmed candidate"));
@@ -127,8 +142,6 @@ std::pair<Judgement, std::string> verdict_of(const Summary& summary, bool base_i
   } else if (grave_baseline != summary.trials.end()) {
     doubt = fmt::format("Trial {} ({}) failed without a fault; see its run.", grave_baseline->number,
                         grave_baseline->trial.variant);
-  } else if (const std::vector<const Record*> proofs = first_proofs(summary.trials); !proofs.empty()) {
-    doubt = unconfirmed_text(proofs.front()->result.symptoms.front(), proofs.front()->number);
   } else if (summary.searched == 0) {
     doubt = "No trial with a fault has ended; give the search more time.";
   } else if (2 * summary.inconclusive > summary.searched) {
@@ -160,11 +173,14 @@ document::Shape<Finding> finding_shape() {
   document::Object<Finding> object("a finding or candidate");
   object.required("name", &Finding::name, document::any_text(), "")
       .required("status", &Finding::standing, standing, "")
+      .optional("proven", &Finding::is_proven, document::flag(),
+                "A history shows wrong data, so it is a finding whatever its status is.")
       .required("first_trial", &Finding::candidate, number, "")
       .required("symptom", &Finding::symptom, symptom_shape(), "")
       .required("plan", &Finding::trial, trial_shape(), "")
       .required("hits", &Finding::hits, number, "The failures among `runs`.")
-      .required("runs", &Finding::runs, number, "Of this plan, each alone in a new cell.")
+      .required("runs", &Finding::runs, number,
+                "Its confirmations in new cells. With `proven`, also the run that showed it first.")
       .required("shown_by", &Finding::shown_by, number, "The trial whose run directory shows it.")
       .required("shrunk", &Finding::is_shrunk, document::flag(), "No plan with fewer of its faults failed.")
       .required("needed_settings", &Finding::needed_settings, document::texts(), "It passed twice without each.")
@@ -173,7 +189,7 @@ document::Shape<Finding> finding_shape() {
       .required("versions", &Finding::versions, document::texts(), "")
       .required("duplicates", &Finding::duplicates, document::many(number), "Other trials with this symptom.");
   document::add_derived<Finding, std::string>(object, "scenario", document::any_text(), scenario_path,
-                                              "Its file below the output directory, or empty.");
+                                              "Its file below the output directory.");
   return object;
 }
 
@@ -190,6 +206,7 @@ document::Shape<Summary> summary_shape() {
           .required("faults", &Coverage::faults, texts, "")
           .required("faults_not_tried", &Coverage::faults_not_tried, texts, "")
           .required("pairs", &Coverage::pairs, number, "Different ordered pairs of faults.")
+          .optional("rows", &Coverage::rows, number, "Different classes of faults.")
           .required("events_hit", &Coverage::events_hit, texts, "Events that started a fault.")
           .required("events_only_seen", &Coverage::events_only_seen, texts, "")
           .required("events_never_reached", &Coverage::events_never_reached, texts, "");
@@ -208,6 +225,8 @@ document::Shape<Summary> summary_shape() {
       .required("findings", &Summary::findings, document::many(finding_shape()), "With the dismissed candidates.")
       .required("known", &Summary::known, document::many(remark), "Known defects and documented behaviours.")
       .required("dropped", &Summary::dropped, document::many(remark), "Variants that do not pass without a fault.")
+      .optional("failed_steps", &Summary::failed_steps, document::many(remark),
+                "Steps of a runbook that failed under a fault.")
       .required("left_out", &Summary::left_out, texts, "")
       .required("coverage", &Summary::coverage, coverage, "Of the conclusive trials.")
       .required("kept", &Summary::kept, document::many(number), "The trials that have a directory below runs.")
@@ -228,6 +247,7 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
   for (const Record& record : records) {
     versions.insert(record.result.versions.begin(), record.result.versions.end());
     for (const std::string& known : record.result.explained) add_remark(summary.known, known, record.number);
+    for (const std::string& step : record.result.failed_steps) add_remark(summary.failed_steps, step, record.number);
     const std::string& variant = record.trial.variant;
     if (record.stage == Stage::kBaseline) {
       if (baseline_of(variant, records) == Baseline::kDropped && dropped.insert(variant).second)
@@ -245,8 +265,7 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
 }
 
 std::string scenario_path(const Finding& finding) {
-  const bool is_open_proof = finding.standing == Standing::kOpen && finding.symptom.is_proof();
-  return finding.standing <= Standing::kSeenOnce || is_open_proof ? "findings/" + finding.name + ".yaml" : "";
+  return "findings/" + finding.name + ".yaml";
 }
 
 std::string summary_json(const Summary& summary) {

@@ -13,12 +13,13 @@ struct Coverage {
   std::vector<std::string> faults = {};
   std::vector<std::string> faults_not_tried = {};
   int pairs = 0;
+  int rows = 0;                              // of the planner's table
   std::vector<std::string> events_hit = {};  // by a fault
   std::vector<std::string> events_only_seen = {};
   std::vector<std::string> events_never_reached = {};
 };
 
-// A known failure, or a variant that was dropped.
+// A known failure, a variant that was dropped, or a step that failed.
 struct Remark {
   std::string text;
   std::vector<int> trials = {};
@@ -38,6 +39,7 @@ struct Summary {
   std::vector<Finding> findings = {};
   std::vector<Remark> known = {};
   std::vector<Remark> dropped = {};
+  std::vector<Remark> failed_steps = {};
   std::vector<std::string> left_out = {};
   Coverage coverage = {};
   std::vector<int> kept = {};  // the trials whose run directories stay
@@ -47,7 +49,7 @@ struct Summary {
 // Without `like`, `seed` and `shard`.
 [[nodiscard]] Summary summarise(const Space& space, const Records& records, std::vector<Finding> findings);
 
-// Relative to the output directory. Empty for a candidate that is open or was dismissed.
+// Relative to the output directory.
 [[nodiscard]] std::string scenario_path(const Finding& finding);
 [[nodiscard]] std::string summary_json(const Summary& summary);
 
