@@ -52,8 +52,8 @@ class Score:
     inconclusive: int = 0
     runs_an_hour: float = 0
     seen: dict[str, int] = dataclasses.field(default_factory=dict)  # with the first trial
-    confirmed: set[str] = dataclasses.field(default_factory=set)
-    others: list[str] = dataclasses.field(default_factory=list)  # confirmed, and either false or new
+    found: set[str] = dataclasses.field(default_factory=set)  # confirmed, or proven by a history
+    others: list[str] = dataclasses.field(default_factory=list)  # findings that are either false or new
 
 
 def of_search(directory: pathlib.Path) -> Score:
@@ -66,10 +66,10 @@ def of_search(directory: pathlib.Path) -> Score:
             if defect := defect_of(trial["plan"], symptom, directory / f"runs/{trial['number']}"):
                 score.seen.setdefault(defect, trial["number"])
     for finding in result["findings"]:
-        if finding["status"] != "confirmed":
+        if finding["status"] != "confirmed" and not finding.get("proven"):
             continue
         if defect := defect_of_finding(directory, finding):
-            score.confirmed.add(defect)
+            score.found.add(defect)
         else:
             score.others.append(finding["name"])
     return score
@@ -77,18 +77,18 @@ def of_search(directory: pathlib.Path) -> Score:
 
 def table(directories: list[pathlib.Path]) -> str:
     scores = {directory.name: of_search(directory) for directory in directories}
-    lines = ["| Search | Trials | Inconclusive | Runs an hour | Seen (in run) | Confirmed | Other findings |",
+    lines = ["| Search | Trials | Inconclusive | Episodes an hour | Seen (in run) | Found | Other findings |",
              "|---|--:|--:|--:|---|---|---|"]
     for name, one in scores.items():
-        lists = ([f"{defect} ({number})" for defect, number in one.seen.items()], sorted(one.confirmed), one.others)
+        lists = ([f"{defect} ({number})" for defect, number in one.seen.items()], sorted(one.found), one.others)
         cells = " | ".join(", ".join(items) or "none" for items in lists)
         lines.append(f"| {name} | {one.trials} | {one.inconclusive} | {one.runs_an_hour:.0f} | {cells} |")
     seen = {defect for one in scores.values() for defect in one.seen}
-    confirmed = {defect for one in scores.values() for defect in one.confirmed}
-    missed = ", ".join(defect for defect in DEFECTS if defect not in seen) or "none"
+    found = {defect for one in scores.values() for defect in one.found}
+    missed = ", ".join(defect for defect in DEFECTS if defect not in found) or "none"
     inconclusive = sum(one.inconclusive for one in scores.values())
     others = sum(len(one.others) for one in scores.values())
-    lines += ["", f"Of {len(DEFECTS)} defects, {len(seen)} were seen and {len(confirmed)} confirmed. Missed: {missed}.",
+    lines += ["", f"Of {len(DEFECTS)} defects, {len(seen)} were seen and {len(found)} found. Missed: {missed}.",
               f"Inconclusive trials: {inconclusive} of {sum(one.trials for one in scores.values())}.",
               f"Other findings, which count as false until they are explained: {others}."]
     return "\n".join(lines) + "\n"
