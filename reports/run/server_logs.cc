@@ -172,7 +172,8 @@ ServerLogs load_server_logs(const std::filesystem::path& folder, const RunRecord
                             const std::string& origin_wall, double from_s, double until_s) {
   const std::vector<std::filesystem::path> paths = log_paths(folder / "logs");
   if (paths.empty()) {
-    return no_logs("The run directory has no server logs. After a run with --in, they are in the cell's directory.");
+    return no_logs(
+        "The run directory has no server logs. After a run with --in on kind, they are in the cell's directory.");
   }
   if (!record.secrets) return no_logs("The logs were not searched for secrets, so they are not quoted. See logs/.");
   const std::optional<LogStamp> origin = log_stamp(origin_wall);

@@ -9,7 +9,6 @@
 #include "harness/check/events/event_notes.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/steps/commands.h"
-#include "scenarios/runner/events/event_watch.h"
 #include "scenarios/runner/steps/steps.h"
 #include "scenarios/words/words.h"
 
@@ -85,7 +84,6 @@ FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Role
                steps} {
   outcomes_.resize(request.plan.faults.size());
   ends_.resize(request.plan.faults.size());
-  event_watch_ = watch_named_events(request.platform.substrate(), recorder);
   starter_ = std::jthread([this] { start_each(); });
 }
 
@@ -168,7 +166,6 @@ Duration FaultSchedule::postponed() const {
 Result<std::vector<FaultOutcome>> FaultSchedule::finish() {
   starter_.join();
   running_.clear();
-  event_watch_ = {};
   states_.stop_retries();
   for (const Result<void>& end : ends_) {
     if (!end) return tl::unexpected(end.error());

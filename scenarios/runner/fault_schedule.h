@@ -95,7 +95,6 @@ class FaultSchedule {
   std::vector<FaultOutcome> outcomes_;
   std::vector<Result<void>> ends_;
   std::list<Running> running_;
-  std::jthread event_watch_;
   std::jthread starter_;  // after what it uses
 };
 

@@ -27,6 +27,7 @@
 #include "scenarios/runner/checks_of.h"
 #include "scenarios/runner/clock_watch.h"
 #include "scenarios/runner/disk_watch.h"
+#include "scenarios/runner/events/event_watch.h"
 #include "scenarios/runner/fault_schedule.h"
 #include "scenarios/runner/nodes/crash_watch.h"
 #include "scenarios/runner/nodes/final_examination.h"
@@ -45,6 +46,7 @@ constexpr Duration kPrepare = std::chrono::seconds(30);
 constexpr Duration kFinish = std::chrono::seconds(60);
 // For a load whose servers are all down: enough to record that they do not answer.
 constexpr Duration kFinishWithoutServer = std::chrono::seconds(2);
+constexpr Duration kFinishOfDeadLoad = std::chrono::seconds(5);
 constexpr Duration kClockJump = std::chrono::seconds(5);
 constexpr Duration kLiveEvery = std::chrono::seconds(1);
 
@@ -63,6 +65,7 @@ struct Part {
   std::unique_ptr<load::Workload> workload;
   std::unique_ptr<load::OpenLoop> loop;
   Result<load::LoadSummary> summary = fail(ErrorKind::kHarness, "not run");
+  Duration took{};  // with its tail
 };
 
 Result<Part> make_part(const language::LoadEntry& entry, const BrokenParts& broken, Platform& platform) {
@@ -177,6 +180,8 @@ class Run {
     std::jthread resources;  // the processes of somebody else's platform cannot be seen
     if (request_.guard == nullptr)
       resources = watch_resources(request_.platform.substrate(), *recorder_, *plan_.duration);
+    // A node's recovery can outlast the load.
+    const std::jthread events = watch_named_events(request_.platform.substrate(), *recorder_);
     const Instant begin = now();
     FaultSchedule faults(request_, *recorder_, roles, begin, healing_time_, steps_.get());
     schedule = &faults;
@@ -189,6 +194,7 @@ class Run {
       static_cast<void>(
           sleep_until(begin + load::load_offset(index, parts_.size(), part.entry->rate->per_second()), request_.stop));
       part.summary = part.loop->run(request_.stop);
+      part.took = now() - begin;
       if (!part.summary) return tl::unexpected(part.summary.error());
       return {};
     });
@@ -240,12 +246,16 @@ class Run {
     return observers;
   }
 
+  [[nodiscard]] Duration patience_with(const Part& part) const {
+    if (std::ranges::count(examination_.loads_without_server, *part.entry->name()) > 0) return kFinishWithoutServer;
+    const bool is_dead = part.took > *plan_.duration + kLongestTail - std::chrono::seconds(1);
+    return is_dead && request_.hurries_dead_load ? kFinishOfDeadLoad : kFinish;
+  }
+
   Result<void> read_at_last() {
     return side_by_side(parts_, [this](Part& part) -> Result<void> {
       load::Session session(recorder_.get(), part.workload->name(), numbers_);
-      const bool has_server = std::ranges::count(examination_.loads_without_server, *part.entry->name()) == 0;
-      const auto finished =
-          part.workload->finish(session, request_.stop, Deadline::in(has_server ? kFinish : kFinishWithoutServer));
+      const auto finished = part.workload->finish(session, request_.stop, Deadline::in(patience_with(part)));
       // Without its last look the checks have no end to judge by, and say so themselves.
       if (!finished) recorder_->event(EventKind::kNote, part.workload->name(), finished.error().message());
       return {};

@@ -11,6 +11,7 @@
 //   {"do": "fill", "files": [component, …]}  with a descriptor for each; events: {"event": "progress", …}
 //   {"do": "run", "run": name, "command": text, "started": wall}   events: {"event": "progress", …},
 //       and once a second {"event": "live", …} (wire_format.h)
+//       "hurries_dead_load": true is RunRequest's
 //   {"do": "judge", …}  the same without load and faults: the bring-up, as far as it was made, is judged
 //       both with one descriptor, of the plan's JSON, and if another follows, of the folder for what the run leaves,
 //       which is the cell's own otherwise

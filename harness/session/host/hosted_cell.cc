@@ -14,6 +14,7 @@
 #include "harness/base/secret_search.h"
 #include "harness/base/secrets.h"
 #include "harness/document/json_value.h"
+#include "harness/session/host/run_logs.h"
 #include "harness/session/run_artifacts.h"
 #include "harness/session/target.h"
 #include "harness/session/wire_format.h"
@@ -152,11 +153,14 @@ Result<json> HostedCell::run_scenario(const Tell& tell, const Message& message, 
                            [&](const std::string& about, const std::string& text) {
                              tell({{"event", "progress"}, {"what", about}, {"text", secrets().redact(text)}});
                            },
-                       .live = [&](const LiveView& view) { tell(live_json(view)); }};
+                       .live = [&](const LiveView& view) { tell(live_json(view)); },
+                       .hurries_dead_load = request.value("hurries_dead_load", false)};
   const bool load = request.at("do") == "run";
   const auto judged = [&] { return load ? run_plan(run) : judge_bring_up(run); };
   const std::vector<RunRecord::Place> placement = CHAMBER_TRY(placement_of(*platform_));
+  const RunLogs logs(path() / "logs");
   const RunOutcome outcome = CHAMBER_TRY(captured(request, folder, judged));
+  if (folder != path() && target.substrate().has(Capability::kLiveLogs)) CHAMBER_CHECK(logs.copy_to(folder / "logs"));
   const ArtifactRequest artifacts{.folder = folder,
                                   .run = request.at("run"),
                                   .cell_folder = resources_.folder.path(),
