@@ -60,9 +60,10 @@ class Search {
     bool replaces_cell = false;
     if (const int cell = std::exchange(idle_, 0); cell != 0) {
       std::optional<Record> record = next_in(cell);
+      const bool goes_on = record.has_value();
       CHAMBER_CHECK(record ? start(*std::move(record), cell) : runner_.end_cell(cell));
       // A busy machine gets fewer cells.
-      replaces_cell = !record && next_of_investigation() && runner_.elapsed() >= cautious_until_;
+      replaces_cell = !goes_on && next_of_investigation() && runner_.elapsed() >= cautious_until_;
     }
     while (!has_nothing_to_add_ && (std::exchange(replaces_cell, false) || has_room())) {
       std::optional<Record> record = next_in_new_cell();

@@ -146,8 +146,9 @@ TEST(CompleteNames, KnowsEachTypeThatCanBeListed) {
   add_commands(app, arguments);
   std::set<std::string> types;
   add_types(app, types);
-  for (const char* free : {"TEXT", "FILE", "FOLDER", "NAME", "NUMBER", "TIME", "PART", "INT", "UINT", "FLOAT",
-                           "PATH=VALUE", "NAME=PATH", "YYYY-MM-DD", "IMAGE", "QUANTITY", "KEY", "KEY=VALUE"}) {
+  for (const char* free :
+       {"TEXT", "FILE", "FOLDER", "NAME", "NUMBER", "TIME", "PART", "INT", "UINT", "FLOAT", "PATH=VALUE", "NAME=PATH",
+        "YYYY-MM-DD", "IMAGE", "QUANTITY", "KEY", "KEY=VALUE", "CONTEXT"}) {
     types.erase(free);
   }
   for (const char* live : {"CELL", "RUN", "NODE", "SERVICE"}) EXPECT_EQ(types.erase(live), 1U) << live;
