@@ -48,7 +48,8 @@ class StatedChoices : public RepositoryTest {
 };
 
 TEST_F(StatedChoices, AChartOfApplicationsIsRenderedWithItsValuesFile) {
-  init("environment-chosen-by-a-values-file");
+  EXPECT_THAT(init("environment-chosen-by-a-values-file"),
+              ContainsRegex("taken     [^\n]*; from [^\n]*sites with values-production.yaml"));
   EXPECT_THAT(text_of(platform()),
               HasSubstr("- argocd: ../sites\n    values:\n      - ../sites/values-production.yaml"));
   EXPECT_THAT(diagnosis(), AllOf(HasSubstr("3 nodes (Pod keys/safe-0"), HasSubstr("its storage is \"raft\"")));
@@ -81,6 +82,58 @@ TEST_F(StatedChoices, DefaultValuesAndExamplesAreNotTakenInSilence) {
   init();
   EXPECT_THAT(diagnosis(), AllOf(HasSubstr("open choice: no release of the chart"),
                                  HasSubstr("open choice: the names suggest an example")));
+}
+
+TEST_F(StatedChoices, TheDefaultsOfAChartOfApplicationsAreNotTakenInSilence) {
+  fs::copy(cases() / "init/environment-chosen-by-a-values-file", root_ / "repo", fs::copy_options::recursive);
+  fs::remove(root_ / "repo/sites/values-production.yaml");
+  put("sites/values.yaml", "{site: dev, safe: true}");
+  put("parts/safe/values-dev.yaml", "{}");
+  put("envs/production/values.yaml", "{site: production}");
+  put("envs/production/other-values.yaml", "{site: production, colour: red}");
+  const std::string out = init();
+  EXPECT_THAT(out,
+              AllOf(HasSubstr("sites with its default values (vault with 1 node)"), Not(HasSubstr("other-values"))));
+  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("open choice: the values with which Argo CD renders"),
+                                 HasSubstr("open choice: the names suggest a development environment")));
+  take_option(out, "envs/production/values.yaml (its keys fit");
+  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("3 nodes"), Not(HasSubstr("open choice"))));
+}
+
+TEST_F(StatedChoices, AnApplicationsDevelopmentValuesAreNotTakenInSilence) {
+  fs::copy(cases() / "init/environment-chosen-by-a-values-file/parts/safe", root_ / "repo/safe",
+           fs::copy_options::recursive);
+  put("safe/values-dev.yaml", "{}");
+  put("apps/safe.yaml", R"(
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: safe, namespace: argocd}
+spec:
+  destination: {server: "https://kubernetes.default.svc", namespace: keys}
+  source: {repoURL: "https://git.example/platform.git", path: safe, helm: {valueFiles: [values-dev.yaml]}}
+)");
+  EXPECT_THAT(init(), HasSubstr("choice    the names suggest a development environment"));
+  edit("apps/safe.yaml", "values-dev", "values-production");
+  EXPECT_THAT(init(), Not(HasSubstr("choice")));
+}
+
+TEST_F(StatedChoices, AHelmfilesEnvironmentsMayBeInOtherFiles) {
+  fs::copy(cases() / "init/environment-chosen-by-a-values-file/parts/safe", root_ / "repo/safe",
+           fs::copy_options::recursive);
+  const std::string releases =
+      "\n---\nreleases:\n- name: safe\n  chart: ./safe\n  values: [\"env/{{ .Environment.Name }}.yaml\"]\n";
+  put("env/default.yaml", "{}");
+  put("env/prod.yaml", "{nodes: 3, storage: raft}");
+  put("environments.yaml", "environments:\n  default: {}\n  prod: {}\n");
+  put("circle.yaml", "bases: [circle.yaml, environments.yaml]\n");
+  for (const char* const head :
+       {"bases: [environments.yaml]", "bases:\n- 'circle.yaml'  # all", "{{ readFile \"environments.yaml\" }}"}) {
+    put("helmfile.yaml.gotmpl", head + releases);
+    EXPECT_THAT(init(), HasSubstr("choice    there are several environments")) << head;
+    EXPECT_THAT(text_of(platform()), HasSubstr("    environment: prod\n")) << head;
+  }
+  put("helmfile.yaml.gotmpl", "bases: ['{{ env \"BASE\" }}']  # environments.yaml" + releases);
+  EXPECT_THAT(init(), AllOf(HasSubstr("none other than `default` was found"), HasSubstr("environment: NAME")));
 }
 
 TEST_F(StatedChoices, ChartsAreTakenForTheSameEnvironment) {
@@ -134,6 +187,9 @@ TEST_F(StatedChoices, TerraformsLiteralValuesAreWritten) {
               AllOf(HasSubstr("only Terraform knows ${var.zone};"), Not(HasSubstr("left out"))));
   EXPECT_THAT(text_of(platform()), HasSubstr("keys.${var.zone}"));
   EXPECT_THAT(diagnosis(), AllOf(HasSubstr("3 nodes (Pod keys/"), HasSubstr("open choice: only Terraform knows")));
+
+  edit("keys.tf", "{\n", "{\n  count = 0\n");
+  EXPECT_THAT(init("", 2), ContainsRegex("left out  [^\n]*keys.tf"));
 }
 
 TEST_F(StatedChoices, AnAnsibleRoleGetsABuiltInStack) {
@@ -149,6 +205,8 @@ TEST_F(StatedChoices, AnAnsibleRoleGetsABuiltInStack) {
   EXPECT_THAT(init("", 2), HasSubstr("number of nodes unknown"));
   put("inventory/prod.yml", "all: {children: {keepers: {hosts: {a: , 'b[a:b]': }}, others: {hosts: {c: }}}}");
   EXPECT_THAT(init("", 2), HasSubstr("nodes: 3}"));
+  put("dev.ini", "[keepers]\nd1\n");
+  EXPECT_THAT(init("", 2), AllOf(HasSubstr("nodes: 3}"), ContainsRegex("prod.yml; [^\n]*dev.ini has 1")));
 }
 
 TEST_F(StatedChoices, AComposeFileGetsABuiltInStack) {
