@@ -143,12 +143,14 @@ Result<void> init_copy(const InitOptions& options, const fs::path& ready, const 
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
   if (!copy) return tl::unexpected(copy.error());
   say(copy->text());
-  const std::vector<fs::path> kept = CHAMBER_TRY(kubernetes::write_copy(*copy, directory));
-  for (const fs::path& file : kept) say(fmt::format("{:10}{}, which is yours\n", "kept", shown(file)));
+  const kubernetes::WrittenCopy written = CHAMBER_TRY(kubernetes::write_copy(*copy, directory));
+  for (const fs::path& file : written.kept) say(fmt::format("{:10}{}, which is yours\n", "kept", shown(file)));
+  for (const fs::path& file : written.removed)
+    say(fmt::format("{:10}{}, whose object is no longer in the copy\n", "removed", shown(file)));
   say(fmt::format(
       "\nCopied {} objects to {}. Read the files before you commit them: chamber finds a secret only by its name or "
       "form.\n",
-      copy->objects.size() - kept.size(), shown(directory)));
+      copy->objects.size() - written.kept.size(), shown(directory)));
   namespace rendering = kubernetes::rendering;
   const std::string charts =
       options.charts.empty() ? ""

@@ -148,10 +148,101 @@ TEST_F(CopyOfACluster, ASecondOneDiffersOnlyInWhatChanged) {
   const Ended refreshed = copy({"--force"});
   ASSERT_EQ(refreshed.code, 0) << refreshed.err;
   EXPECT_THAT(refreshed.out, ContainsRegex("kept [^\n]*service-sso.yaml"));
+  EXPECT_THAT(refreshed.out, ContainsRegex("removed [^\n]*database-sso.yaml"));
   std::string& budget = expected.at("cluster/safe/poddisruptionbudget-safe.yaml");
   budget = kubernetes::rendering::replaced(budget, "maxUnavailable: 1", "maxUnavailable: 2");
   expected.erase("cluster/books/database-sso.yaml");
   EXPECT_EQ(files(), expected);
+}
+
+TEST_F(CopyOfACluster, ARefreshKeepsDuplicatesAndNamespacesThatWereNotRead) {
+  ASSERT_EQ(copy().code, 0);
+  for (const std::string name : {"second.yaml", "cluster-books.yaml.bak"})
+    put(".chamber/cluster/books/" + name, files().at("cluster/books/cluster-books.yaml"));
+  const auto expected = files();
+  EXPECT_EQ(copy({"--force"}).code, 0);
+  EXPECT_EQ(copy({"--force", "--namespace", "safe", "--namespace", "books"}).code, 0);
+  const Ended omitted = copy({"--force", "--namespace", "safe"});
+  EXPECT_EQ(omitted.code, 2);
+  EXPECT_THAT(omitted.err, HasSubstr("--namespace books --namespace operators"));
+  write("forbidden", "^/apis/[^/]+/v1/[a-z]+$\nnamespaces/safe/\n");
+  const Ended forbidden = copy({"--force"});
+  EXPECT_EQ(forbidden.code, 2);
+  EXPECT_THAT(forbidden.err, HasSubstr("nothing was changed: safe."));
+  EXPECT_EQ(files(), expected);
+}
+
+TEST_F(CopyOfACluster, HasTheConfigurationOfZalandosOperator) {
+  cluster_ += R"(
+---
+{apiVersion: acid.zalan.do/v1, kind: postgresql, metadata: {name: acid, namespace: safe}, spec: {numberOfInstances: 2}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: zalando, namespace: operators, labels: {helm.sh/chart: postgres-operator-1.14.0}}
+spec: {template: {spec: {containers: [{name: it, image: postgres-operator, env: [{name: POSTGRES_OPERATOR_CONFIGURATION_OBJECT, value: tuned}]}]}}}
+---
+apiVersion: acid.zalan.do/v1
+kind: OperatorConfiguration
+metadata: {name: tuned, namespace: operators}
+configuration: {patroni: {enable_patroni_failsafe_mode: true}, kubernetes: {pod_environment_configmap: safe/more}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: tuned, namespace: operators}, data: {workers: "3"}}
+)";
+  write("forbidden", "operatorconfigurations\n");
+  const Ended refused = copy({"--namespace", "safe"});
+  EXPECT_EQ(refused.code, 2);
+  EXPECT_THAT(refused.err, HasSubstr("- operatorconfigurations"));
+  write("forbidden", "");
+  const Ended ended = copy({"--namespace", "safe"});
+  ASSERT_EQ(ended.code, 0) << ended.err;
+  EXPECT_THAT(files().at("cluster/operators/operatorconfiguration-tuned.yaml"), HasSubstr("failsafe_mode: true"));
+  EXPECT_THAT(ended.out, AllOf(HasSubstr("the ConfigMap safe/more"), HasSubstr("safe/acid is not copied")));
+  change("POSTGRES_OPERATOR_CONFIGURATION_OBJECT", "CONFIG_MAP_NAME");
+  EXPECT_THAT(copy({"--namespace", "safe", "--force"}).out, HasSubstr("configTarget=ConfigMap"));
+  EXPECT_THAT(files().at("cluster/operators/configmap-tuned.yaml"), HasSubstr("workers"));
+}
+
+TEST_F(CopyOfACluster, HasPatronisDynamicConfigurationOrWarns) {
+  cluster_ += R"(
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: pg, namespace: safe}
+spec:
+  replicas: 3
+  template:
+    metadata: {labels: {application: patroni, cluster-name: pg}}
+    spec:
+      containers: [{name: patroni, image: "patroni:4.0.6", env: [{name: PATRONI_SCOPE, value: pg}], volumeMounts: [{name: c, mountPath: /c}]}]
+      volumes: [{name: c, configMap: {name: pg}}]
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: pg, namespace: safe}, data: {patroni.yml: "bootstrap: {dcs: {ttl: 30}}"}}
+---
+apiVersion: v1
+kind: Endpoints
+metadata: {name: pg-config, namespace: safe, annotations: {config: '{"ttl": 20, "synchronous_mode": true, "pause": true}'}}
+)";
+  const std::vector<std::string> options{"--namespace", "safe", "--force"};
+  EXPECT_THAT(copy(options).out, HasSubstr("left out  `pause` of Patroni's"));
+  EXPECT_THAT(files().at("cluster/safe/configmap-pg.yaml"),
+              AllOf(HasSubstr("ttl: 20"), HasSubstr("synchronous_mode: true"), Not(HasSubstr("pause"))));
+  change("bootstrap: {dcs: {ttl: 30}}", "scope: pg");
+  EXPECT_THAT(copy(options).out, ContainsRegex("warning [^\n]*safe/pg is not copied[^\n]*synchronous_mode: true"));
+  change("name: pg-config", "name: other");
+  EXPECT_THAT(copy(options).out, ContainsRegex("warning [^\n]*safe/pg is not copied[^\n]*another DCS"));
+}
+
+TEST_F(CopyOfACluster, ADatabaseInAnotherNamespaceIsNamed) {
+  change("{name: sso, namespace: books}\nspec:\n  replicas", "{name: sso, namespace: safe}\nspec:\n  replicas");
+  change("value: books-rw}", "value: books-rw.books.svc}");
+  const std::vector<std::string> options{"--namespace", "safe", "--force"};
+  const auto warns = ContainsRegex("warning   Deployment safe/sso refers to [^\n]*--namespace books");
+  EXPECT_THAT(copy(options).out, AllOf(warns, HasSubstr("no database for Deployment safe/sso")));
+  change("books-rw.books.svc", "books-rw.books");
+  EXPECT_THAT(copy(options).out, warns);
+  EXPECT_THAT(copy({"--namespace", "safe", "--namespace", "books", "--force"}).out,
+              AllOf(HasSubstr("Copied"), Not(warns), Not(HasSubstr("no database"))));
 }
 
 TEST_F(CopyOfACluster, AMissingRightIsPrintedAsARole) {

@@ -135,6 +135,9 @@ spec:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: sso, namespace: books}, spec: {selector: {app: sso}, ports: [{port: 8080}]}}
 ---
+# It selects nothing, until a test moves ZITADEL here.
+{apiVersion: v1, kind: Service, metadata: {name: sso, namespace: safe}, spec: {selector: {app: sso}, ports: [{port: 8080}]}}
+---
 {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pages, namespace: wiki}, spec: {instances: 1}}
 ---
 apiVersion: apps/v1
