@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 
 #include "fixtures/kubernetes/sources/survey/host_deployments.h"
 #include "fixtures/kubernetes/sources/survey/platform_text.h"
@@ -16,28 +15,11 @@ namespace {
 
 using kubernetes::rendering::HostServer;
 
-struct FirstScenario {
-  const char* component;
-  const char* with_one_node;
-  const char* with_several;
-};
-// Of components with as many nodes, the first counts, because its scenario uses the later ones.
-constexpr std::array kFirstScenarios{
-    FirstScenario{"identity", "single-node/identity-killed-and-back", "failover/identity-node-killed"},
-    FirstScenario{"vault", "single-node/vault-killed-and-back", "failover/vault-leader-killed"},
-    FirstScenario{"postgres", "single-node/postgres-killed-and-back", "failover/postgres-primary-killed"},
-    FirstScenario{"objectstore", "single-node/objectstore-killed-and-back", "failover/objectstore-node-lost"}};
-
 std::string scenario_to_extend(const std::vector<HostServer>& servers) {
-  std::string scenario;
-  std::size_t most = 0;
-  for (const FirstScenario& first : kFirstScenarios) {
-    const auto server = std::ranges::find(servers, first.component, &HostServer::component);
-    if (server == servers.end() || (!scenario.empty() && server->nodes <= most)) continue;
-    most = server->nodes;
-    scenario = most == 1 ? first.with_one_node : first.with_several;
-  }
-  return scenario;
+  const HostServer& first = *std::ranges::max_element(servers, {}, [](const HostServer& server) {
+    return std::pair(server.nodes, -server.rules.at("order").get<int>());
+  });
+  return first.rules.at("scenarios").at(first.nodes == 1 ? "one_node" : "several");
 }
 
 std::string stack_value_text(const nlohmann::json& value) {
@@ -93,9 +75,7 @@ class StackDraft {
 };
 
 std::string advice_for_deployment(const std::vector<HostServer>& servers, const language::Catalogue& catalogue) {
-  const std::string extends = scenario_to_extend(servers);
-  if (extends.empty()) return "";
-  StackDraft draft(extends, catalogue);
+  StackDraft draft(scenario_to_extend(servers), catalogue);
   std::string text = "\n";
   for (const HostServer& server : servers) {
     text += fmt::format("{:10}{}, {}: {}\n", "found", server.component,
@@ -123,7 +103,6 @@ Result<std::string> stack_advice(const std::filesystem::path& repository) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   std::string text;
   for (const std::vector<HostServer>& servers : deployments) text += advice_for_deployment(servers, catalogue);
-  if (text.empty()) return text;
   return "chamber cannot install Compose files or Ansible roles, but its built-in servers take their settings.\n" +
          text +
          "\nAn omitted setting has chamber's value, not the server's default. Add more under `stack.vault.config` and "
