@@ -52,7 +52,8 @@ spec: {template: {metadata: {labels: {app.kubernetes.io/name: cloudnative-pg}}, 
       const ObjectName name = kubernetes::object_name(one.object);
       const std::string group = (name.api_version == "v1" ? "api/api/" : "api/apis/") + name.api_version;
       const std::string plural = "/" + kubernetes::usual_plural(name.kind);
-      const std::string here = group + (name.name_space.empty() ? "" : "/namespaces/" + name.name_space) + plural;
+      const std::string here =
+          fmt::format("{}{}{}", group, name.name_space.empty() ? "" : "/namespaces/" + name.name_space, plural);
       for (const std::string& list : std::set{group + plural, here}) answers[list]["items"].push_back(one.object);
       answers[here + "/" + name.name] = one.object;
     }
