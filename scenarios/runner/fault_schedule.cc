@@ -242,8 +242,10 @@ void FaultSchedule::show(const std::string& subject, bool is_on) {
 std::function<Result<void>()> FaultSchedule::work_for(std::size_t index) {
   const language::FaultEntry& entry = request_.plan.faults[index];
   if (!entry.when) return [this, &entry, index] { return carry_out(entry, index); };
+  // A fault starts and ends only once, so there is no later such event to wait for.
+  const Instant since = (*entry.when)->is_of_fault() ? begin_ : time_of(*entry.at);
   EventListener listener(**entry.when, request_.platform.substrate(), context_.board, target_context(context_, {}),
-                         fault_random(request_.plan, index).fork("when"), time_of(*entry.at));
+                         fault_random(request_.plan, index).fork("when"), since);
   return [this, index, listener]() mutable { return await_event(index, listener); };
 }
 
@@ -270,6 +272,7 @@ std::vector<ActionRequest> FaultSchedule::candidates(std::size_t index) {
 
 Result<void> FaultSchedule::await_event(std::size_t index, EventListener& listener) {
   const language::FaultEntry& entry = request_.plan.faults[index];
+  const Instant listening_since = time_of(*entry.at);
   std::unique_ptr<PreparedFaults> prepared;
   if (effects_of(*entry.kind).on_links) {
     prepared = std::make_unique<PreparedFaults>(
@@ -277,7 +280,9 @@ Result<void> FaultSchedule::await_event(std::size_t index, EventListener& listen
         [this](const ActionRequest& action) { return make_fault_or_action(action, request_.platform); });
   }
   const Duration last = entry.latest_start() - entry.delay();
-  const FaultCue cue{listener.wait([&] { return time_of(last); }, request_.stop), prepared.get()};
+  FaultCue cue{listener.wait([&] { return time_of(last); }, request_.stop), prepared.get()};
+  if (cue.event && cue.event->seen < listening_since)
+    cue.event = Occurrence{cue.event->nodes, listening_since, listening_since};
   if (cue.event && sleep_until(cue.event->seen + entry.delay() - kResolvedAhead, request_.stop))
     return carry_out(entry, index, cue);
   if (request_.stop.stop_requested()) return {};

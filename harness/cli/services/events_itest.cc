@@ -48,6 +48,16 @@ TEST_F(FaultEventTest, AFaultThatWaitsForItsTargetHasMissedTheEvent) {
   EXPECT_THAT(ended.out, testing::HasSubstr("had to wait"));
 }
 
+TEST_F(FaultEventTest, AFaultWaitsForItsOwnTimeIfTheOtherHasEnded) {
+  const Ended ended = run_faults("4s",
+                                 "{at: 0s, as: a, do: run, command: 'true'},"
+                                 "{at: 2s, when: {end_of: a}, within: 1s, do: pause, target: web-0, for: 300ms}");
+  ASSERT_EQ(judgement_of("events seen"), "pass") << ended.out << ended.err;
+  const std::vector<FaultRecord> faults = fault_records(load_history(last_run() / "history.bin").value());
+  ASSERT_EQ(faults.size(), 2U);
+  EXPECT_GE(faults[1].from - faults[0].from, std::chrono::seconds(1));
+}
+
 TEST_F(FaultEventTest, AMissedEventIsInconclusiveAndNamed) {
   for (const std::string keys : {"within: 300ms, when", "until"}) {
     const Ended ended =
