@@ -90,8 +90,8 @@ Answer first_trials(const Space& space, const Options& options, Duration length)
   std::optional<Record> cell;
   for (Duration left = length * options.jobs.value_or(kLeastCells);
        left > Duration::zero() && records.size() < kMostPlanned;) {
-    const bool is_used_up =
-        space.is_runbook() || (cell && std::ranges::count(records, cell->cell, &Record::cell) >= kTrialsOfCell);
+    const bool is_used_up = !shares_cells(space, records) ||
+                            (cell && std::ranges::count(records, cell->cell, &Record::cell) >= kTrialsOfCell);
     std::optional<Record> next = cell && !is_used_up ? planner.next({&*cell}, records, {}) : std::nullopt;
     if (!next) next = cell = planner.next({}, records, {});
     if (!next) break;

@@ -45,7 +45,7 @@ class Search {
     if (ended.result.ending == Ending::kBusy) cautious_until_ = runner_.elapsed() + kCautionAfterBusy;
     const bool has_usual_settings = ended.stage != Stage::kSetting && ended.stage != Stage::kUpstream;
     if (ended.result.leaves_cell_usable && ended.result.symptoms.empty() && has_usual_settings &&
-        !space_.is_runbook()) {
+        shares_cells(space_, records_)) {
       idle_ = ended.cell;
     } else {
       CHAMBER_CHECK(runner_.end_cell(ended.cell));

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <sstream>
 
+#include "harness/check/recovery/service_restored.h"
 #include "harness/document/json_value.h"
 #include "matrix/digest.h"
+#include "scenarios/language/load_steps.h"
 
 namespace chamber::explore {
 namespace {
@@ -65,7 +67,9 @@ document::Shape<TrialResult> trial_result_shape() {
       .required("events", &TrialResult::events, document::many(event), "")
       .required("versions", &TrialResult::versions, document::texts(), "")
       .optional("data_loss", &TrialResult::data_loss, loss_state_shape(), "The gravest answer among its loads.")
-      .optional("failed_steps", &TrialResult::failed_steps, document::texts(), "Of a runbook. They are no symptom.");
+      .optional("failed_steps", &TrialResult::failed_steps, document::texts(), "Of a runbook. They are no symptom.")
+      .optional("slow_recovery", &TrialResult::slow_recovery, time_shape(),
+                "From the last fault until your service was back, if that took more than 15 s.");
 }
 
 std::string step_text(const Step& step) {
@@ -138,6 +142,21 @@ std::string TrialSymptom::group() const {
     if (word.find_first_of("0123456789") == std::string::npos) key += " " + word;
   }
   return key;
+}
+
+Duration calm_needed(const Records& records) {
+  using Steps = std::chrono::duration<std::int64_t, std::ratio<5>>;
+  Duration slowest = kLongestTail;
+  for (const Record& record : records) slowest = std::max(slowest, record.result.slow_recovery.value_or(slowest));
+  return Trial().calm + std::chrono::ceil<Steps>(slowest - kLongestTail);
+}
+
+bool has_ended_too_soon(const Record& record, Duration calm) {
+  const TrialResult& result = record.result;
+  if (result.ending == Ending::kInconclusive)
+    return result.why.starts_with(kServiceRestored) || result.why.ends_with("when the load ended");
+  return result.ending == Ending::kFailed && calm > Trial().calm && record.trial.calm < calm &&
+         std::ranges::all_of(result.symptoms, &TrialSymptom::within_limit);
 }
 
 std::string name_of(Stage stage) {

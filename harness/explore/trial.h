@@ -93,6 +93,7 @@ struct TrialResult {
   std::vector<std::string> versions = {};
   std::optional<LossState> data_loss = {};     // the gravest of its loads; none without a verdict, and before 0.8.0
   std::vector<std::string> failed_steps = {};  // of a runbook
+  std::optional<Duration> slow_recovery = {};  // of a team's service after the last fault, if a usual load can miss it
   bool leaves_cell_usable = true;              // every node is healthy, and nothing failed; not stored
 
   [[nodiscard]] bool is_conclusive() const { return ending <= Ending::kExplained; }
@@ -131,6 +132,11 @@ struct Record {
 
 // In the order in which they ended.
 using Records = std::vector<Record>;
+
+// The `calm` with which a load outlasts the slowest recovery so far.
+[[nodiscard]] Duration calm_needed(const Records& records);
+// Whether requests still failed at its end, which a load with that `calm` might not show.
+[[nodiscard]] bool has_ended_too_soon(const Record& record, Duration calm);
 
 [[nodiscard]] std::string name_of(Stage stage);
 [[nodiscard]] std::string name_of(Ending ending);

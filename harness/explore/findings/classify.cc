@@ -17,6 +17,7 @@
 #include "reports/evidence/run_events.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/log_line.h"
+#include "scenarios/language/load_steps.h"
 
 namespace chamber::explore {
 namespace {
@@ -64,8 +65,11 @@ std::string repeated_error_of(const std::string& service, const std::filesystem:
                      most->second.first);
 }
 
-std::string likely_cause(const Space& space, const Report& report, const std::filesystem::path& run) {
-  const std::string diagnosed = diagnose_run(report, conclude(report)).cause;
+std::string likely_cause(const Space& space, const Report& report, SymptomKind kind, const std::filesystem::path& run) {
+  const Conclusion conclusion = conclude(report);
+  // Such as the secret that leaked, and its place.
+  if (kind == SymptomKind::kGuarantee && !conclusion.reasons.empty()) return quoted_line(conclusion.reasons.front());
+  const std::string diagnosed = diagnose_run(report, conclusion).cause;
   const bool quotes_service = diagnosed.starts_with(space.focus + "-");
   std::string cause = space.is_of_service() && !quotes_service ? repeated_error_of(space.focus, run / "logs") : "";
   add_sentence(cause, diagnosed);
@@ -103,6 +107,7 @@ class Classifier {
       return std::tuple(one.kind, !one.is_proof(), one.type != to_string(ViolationClass::kLost), one.within_limit);
     });
     std::tie(result_.ending, result_.why) = ending();
+    if (result_.ending == Ending::kPassed && space_.is_of_service()) note_slow_recovery();
     result_.leaves_cell_usable = report_.verdict.overall != Judgement::kFail && !has_uncertain_action() &&
                                  std::ranges::any_of(report_.verdict.results, [](const CheckResult& check) {
                                    return check.is("nodes recovered") && check.own_judgement() == Judgement::kPass;
@@ -120,6 +125,19 @@ class Classifier {
       if (step.is_setup || step.exit_code == 0) continue;
       result_.failed_steps.push_back(step.title + (step.exit_code ? " failed" : " hung"));
     }
+  }
+
+  void note_slow_recovery() {
+    if (trial_.faults.empty() || space_.is_runbook()) return;
+    double healed_s = 0;
+    double back_s = 0;
+    for (const FaultSpan& fault : report_.timeline.faults)
+      healed_s = std::max(healed_s, fault.end_s.value_or(fault.start_s));
+    for (const auto& workload : report_.timeline.workloads) {
+      for (const OutageSpan& outage : workload.outages) back_s = std::max(back_s, outage.end_s);
+    }
+    if (const Duration took = scaled(std::chrono::seconds(1), back_s - healed_s); took > kLongestTail)
+      result_.slow_recovery = took;
   }
 
   // The runbook has stopped halfway, so it may have left nodes down, and later faults out. It excuses no wrong data.
@@ -262,7 +280,8 @@ Result<TrialResult> classify_run(const Space& space, const Trial& trial, Report 
     warnings = find_log_lines(run, report.record, report.timeline.origin_wall, report.record.duration_s, {}).warnings;
   }
   TrialResult result = classify(space, trial, report, warnings);
-  if (!result.symptoms.empty()) result.symptoms.front().cause = likely_cause(space, report, run);
+  if (!result.symptoms.empty())
+    result.symptoms.front().cause = likely_cause(space, report, result.symptoms.front().kind, run);
   for (const RunEvent& event : CHAMBER_TRY(events_of_run(run))) {
     const auto rounded = [](Duration time) {
       return std::chrono::round<std::chrono::milliseconds>(std::max(time, {}));

@@ -312,6 +312,11 @@ bool is_candidate_among(const Records& records, const Record& record) {
   if (record.result.symptoms.empty()) return false;
   const TrialSymptom& shown = record.result.symptoms.front();
   if (record.stage < Stage::kConfirm) {
+    const auto failed_again = [&](const Record& one) {
+      return one.candidate == record.number && !one.result.symptoms.empty();
+    };
+    // The service is known to be slow to recover, so its row gets a longer load instead.
+    if (has_ended_too_soon(record, calm_needed(records)) && std::ranges::none_of(records, failed_again)) return false;
     return shown.is_proof() ||
            (!record.trial.faults.empty() && baseline_of(record.trial.variant, records) != Baseline::kDropped);
   }

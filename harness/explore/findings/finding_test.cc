@@ -52,6 +52,27 @@ TEST_F(ExploreFinding, IsConfirmedShrunkAndNamesItsSettings) {
     EXPECT_THAT(page, testing::AllOf(HasSubstr("&lt;b&gt;"), testing::Not(HasSubstr("<b>\n"))));
 }
 
+TEST_F(ExploreFinding, AServiceThatRecoversSlowlyGetsLongerLoadsAndHidesNoHang) {
+  const Space space = space_of({"shop"});
+  for (const bool hangs : {false, true}) {
+    const Records records = searched(space, 10, [&](const Record& record) {
+      const Trial& trial = record.trial;
+      if (trial.faults.empty()) return TrialResult();
+      const bool is_hung = hangs && trial.faults.front().move == "pause shop-0";
+      if (!is_hung && trial.calm + 15s > 25s) return TrialResult{.slow_recovery = 25s};
+      return TrialResult{
+          Ending::kFailed,
+          "why",
+          {{.kind = SymptomKind::kDowntime, .subject = "shop.api", .type = "down", .within_limit = trial.calm < 25s}}};
+    });
+    std::vector<Standing> standings;
+    for (const Finding& finding : findings_of(space, records)) standings.push_back(finding.standing);
+    EXPECT_EQ(standings, std::vector(hangs ? 1 : 0, Standing::kConfirmed));
+    const std::string& first_row = std::ranges::find(records, Stage::kSingle, &Record::stage)->row;
+    EXPECT_EQ(std::ranges::count(records, first_row, &Record::row), 2);
+  }
+}
+
 TEST_F(ExploreFinding, RunsWithoutAVerdictDismissNothing) {
   for (const Ending ending : {Ending::kBusy, Ending::kError, Ending::kInconclusive}) {
     const auto until = [&](int last) {

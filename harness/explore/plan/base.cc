@@ -101,6 +101,10 @@ std::vector<std::string> choose_loads(const language::Scenario& scenario, Base& 
     const language::LoadEntry& entry = scenario.load[i];
     const language::WorkloadSpec& spec = *spec_of(entry);
     Load load{*entry.name(), *entry.timeout};
+    load.has_one_register = spec.model.data == language::Data::kRegisters &&
+                            std::ranges::any_of(spec.parameters, [](const document::ParameterSpec& one) {
+                              return one.name == "keys" && one.bounds && one.bounds->most == 1;
+                            });
     for (const std::string& component : {spec.component, spec.stores_in, spec.through})
       load.needs.merge(with_needs(component, base.stack));
     if (base.runbook.empty() && (has_own_load ? spec.component != base.focus : !load.needs.contains(base.focus))) {

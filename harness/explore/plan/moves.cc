@@ -134,6 +134,9 @@ std::vector<ListedFault> faults_on(const Space& space, const std::string& compon
       return language::standard_vocabulary().fault(fault.kind)->effects.on_links;
     });
   }
+  // A node's own name always resolves.
+  if (member.nodes == 1 && space.members.size() == 1)
+    std::erase_if(faults, [](const ListedFault& fault) { return fault.kind == "break_names"; });
   for (const auto& flow : flows) {
     faults.push_back({"partition", "", flow});
     // With `in`, requests arrive and their answers are lost. With `out`, they arrive late.

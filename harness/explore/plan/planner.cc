@@ -2,20 +2,26 @@
 
 #include <fmt/ranges.h>
 
-#include "harness/check/recovery/service_restored.h"
 #include "harness/explore/plan/scenario_text.h"
 
 namespace chamber::explore {
 namespace {
 
 constexpr int kDrawsOfRow = 12;
-constexpr int kMostBusyTries = 3;  // one after the other
+constexpr int kMostHinderedTries = 3;  // one after the other
 constexpr std::size_t kVariantsOfCommonEvent = 3;
+
+// The earlier trials may be the cause, so that says nothing about its faults.
+bool had_error_in_used_cell(const Record& record) {
+  return record.result.ending == Ending::kError && !record.has_new_cell();
+}
 
 // The combinations that twice showed something known, or twice could not be judged and never could.
 std::vector<Avoided> exhausted(const Records& ended) {
   std::map<std::vector<std::string>, std::multiset<Ending>> endings;
-  for (const Record& record : ended) endings[record.trial.combination()].insert(record.result.ending);
+  for (const Record& record : ended) {
+    if (!had_error_in_used_cell(record)) endings[record.trial.combination()].insert(record.result.ending);
+  }
   std::vector<Avoided> avoided;
   for (const auto& [combination, seen] : endings) {
     const std::size_t undecided = seen.count(Ending::kInconclusive) + seen.count(Ending::kError);
@@ -27,26 +33,25 @@ std::vector<Avoided> exhausted(const Records& ended) {
 
 struct RowTurns {
   int tries = 0;
-  int passes = 0;  // the tries that it does not owe again
-  int busy = 0;    // since the last pass
+  int passes = 0;    // the tries that it does not owe again
+  int hindered = 0;  // since the last pass
   bool ended_too_soon = false;
   bool missed_event = false;
 };
 
 std::map<std::string, RowTurns> turns_in(const Records& ended, const Records& running) {
   std::map<std::string, RowTurns> turns;
+  const Duration calm = calm_needed(ended);
   for (const Record& record : ended) {
     RowTurns& row = turns[record.row];
     ++row.tries;
     // Some requests still failed at the end. That may be a defect, so it gets a longer load at once.
-    row.ended_too_soon = !row.ended_too_soon && record.result.ending == Ending::kInconclusive &&
-                         record.result.why.starts_with(kServiceRestored);
+    row.ended_too_soon = !row.ended_too_soon && has_ended_too_soon(record, calm);
     // Another trial may lead to the event more reliably.
     row.missed_event = !row.missed_event && has_missed_event(record);
-    if (row.ended_too_soon || row.missed_event ||
-        (record.result.ending == Ending::kBusy && ++row.busy < kMostBusyTries))
-      continue;
-    row.busy = 0;
+    const bool was_hindered = record.result.ending == Ending::kBusy || had_error_in_used_cell(record);
+    if (row.ended_too_soon || row.missed_event || (was_hindered && ++row.hindered < kMostHinderedTries)) continue;
+    row.hindered = 0;
     ++row.passes;
   }
   for (const Record& record : running) {
@@ -67,6 +72,7 @@ class Choice {
         random_(random),
         avoided_(exhausted(ended)),
         sightings_(sightings_in(ended)),
+        calm_(calm_needed(ended)),
         turns_(turns_in(ended, running)) {
     avoided_.insert(avoided_.end(), opening.avoided.begin(), opening.avoided.end());
     for (const Records* const records : {&ended, &running}) {
@@ -189,6 +195,7 @@ class Choice {
       }
       if (!trial) continue;
       if (turns.ended_too_soon) trial->calm = 3 * Trial().calm;
+      if (calm_ > Trial().calm) trial->calm = std::max(trial->calm, calm_);
       // Another moment in the cycles of the servers and the load.
       const Duration jitter = std::chrono::milliseconds(turns.tries == 0 ? 0 : 10 * random_.below(100));
       for (Step& step : trial->faults) (row.moment == nullptr ? step.at : step.within) += jitter;
@@ -224,6 +231,7 @@ class Choice {
   Random random_;
   std::vector<Avoided> avoided_;
   const Sightings sightings_;
+  const Duration calm_;
   std::map<std::string, RowTurns> turns_;      // by row
   std::map<std::string, Baseline> baselines_;  // of the variants whose baseline has started
   std::map<std::string, int> trials_of_variant_;
@@ -257,6 +265,12 @@ Baseline baseline_of(const std::string& variant, const Records& ended) {
     ++misses;
   }
   return misses < 2 ? Baseline::kOpen : Baseline::kDropped;
+}
+
+bool shares_cells(const Space& space, const Records& ended) {
+  if (space.is_runbook() || std::ranges::any_of(space.loads, &Load::has_one_register)) return false;
+  const auto errors = std::ranges::count_if(ended, had_error_in_used_cell);
+  return errors < 2 || errors < std::ranges::count(ended, false, &Record::has_new_cell);
 }
 
 Trial any_variant(const Space& space, Random& random) {

@@ -53,6 +53,9 @@ enum class Baseline : std::uint8_t { kOpen, kUsable, kDropped };
 // A variant is dropped when it twice does not pass without a fault.
 [[nodiscard]] Baseline baseline_of(const std::string& variant, const Records& ended);
 
+// Whether a cell can take another trial. A load may fail to start a second time, for example because of a sign-up.
+[[nodiscard]] bool shares_cells(const Space& space, const Records& ended);
+
 // Each of the space's variants is in it with a chance of one half.
 [[nodiscard]] Trial any_variant(const Space& space, Random& random);
 

@@ -293,13 +293,45 @@ TEST(ExploreRunbook, KeepsTheOrderOfStepsThatHaveFixedTimes) {
 load: [{workload: vault.register, rate: 10/s}]
 faults:
   - {at: 2s, do: run, command: "vault status | grep -q 'a: b'"}
-  - {at: 5s, do: run, command: [vault, status]}
-duration: 10s
+  - {at: 16s, do: run, command: [vault, status]}
+  - {at: 18s, do: kill, target: vault-0, for: 2s}
+  - {at: 19s, do: run, command: [vault, status]}
+  - {at: 40s, do: restart, target: vault-1}
+duration: 45s
 )");
-  const language::Scenario scenario = read_trial(space_of({(folder / "ours.yaml").string()}), {}).value().scenario;
+  const Space space = space_of({(folder / "ours.yaml").string()});
+  const language::Scenario scenario = read_trial(space, {}).value().scenario;
   EXPECT_EQ(scenario.faults.at(0).parameters.get<std::string>("command").value(), "vault status | grep -q 'a: b'");
-  EXPECT_EQ(language::to_text(**scenario.faults.at(1).when), "{end_of: step-1}");
-  EXPECT_EQ(scenario.faults.at(1).delay(), 3s);
+  std::vector<std::string> starts;
+  for (const language::FaultEntry& fault : scenario.faults)
+    starts.push_back(document::to_text(*fault.at + fault.delay()) +
+                     (fault.when ? " " + language::to_text(**fault.when) : ""));
+  EXPECT_THAT(starts, ElementsAre("2s", "16s {end_of: step-1}", "18s {end_of: step-2}", "19s {start_of: step-3}",
+                                  "40s {end_of: step-4}"));
+  const Step& between = std::ranges::find(space.moments, "after step-1", &RunbookMoment::name)->timing;
+  EXPECT_TRUE(between.at == 9s && between.when == "{end_of: step-1}" && between.after == 0s && between.within > 7s);
+}
+
+TEST(ExploreCells, AreNotSharedByALoadThatCannotStartTwice) {
+  const Records records = searched(space_of({"shop"}), 5, [](const Record& record) {
+    return record.has_new_cell() ? TrialResult() : TrialResult{.ending = Ending::kError, .leaves_cell_usable = false};
+  });
+  EXPECT_LE(std::ranges::count(records, false, &Record::has_new_cell), 3);
+  for (const Record& record : records) {
+    const auto is_its_repeat = [&](const Record& other) { return other.row == record.row && other.has_new_cell(); };
+    EXPECT_TRUE(std::ranges::any_of(records, is_its_repeat)) << record.row;
+  }
+}
+
+TEST(ExploreCells, AreNotSharedByARegisterWithoutKeys) {
+  ASSERT_TRUE(use_services({{"one.yaml", R"(run: [one]
+port: 8000
+workloads:
+  api: {model: register, write: {put: "/${value}"}, read: {get: /, value: body}}
+)"}}));
+  const Space space = make_space({"one"}).value();
+  EXPECT_FALSE(shares_cells(space, {}));
+  EXPECT_EQ(space.moves.count("break_names one-0"), 0U);
 }
 
 TEST(ExplorePlanner, AimsAtTheActivitiesThatItSaw) {

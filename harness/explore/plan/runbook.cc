@@ -13,6 +13,7 @@ constexpr Duration kIntoLastingStep = std::chrono::seconds(1);
 struct RunbookEntry {
   std::string name;
   bool is_step = false;
+  bool has_fixed_time = false;  // as it is written
   Step timing = {};
   Duration expected{};  // its start, if every command takes no time
 };
@@ -25,34 +26,44 @@ Duration expected_start(const language::FaultEntry& fault, const std::vector<Run
   return other->expected + (is_start ? Duration() : other->timing.length) + fault.delay();
 }
 
-// A step with a fixed time would overtake one that a fault delays.
-void start_after(const RunbookEntry& previous, RunbookEntry& entry, document::Node& written) {
-  entry.timing.at = previous.timing.at;
-  entry.timing.within = previous.timing.within + previous.timing.after;
-  entry.timing.after = entry.expected - previous.expected;
-  set_key(written, "at", document::to_text(entry.timing.at));
-  if (entry.timing.after > Duration::zero()) set_key(written, "after", document::to_text(entry.timing.after));
-  written.entries.push_back({"when", {}, document::Node::map({})});
-  set_key(*written.find("when"), previous.timing.length > Duration::zero() ? "start_of" : "end_of", previous.name);
+// An entry with a fixed time would overtake one that a fault delays. So it also waits for the last one before it that
+// can still be under way then.
+void keep_in_order(const RunbookEntry& entry, const std::vector<RunbookEntry>& above,
+                   std::vector<document::Node>& written) {
+  const RunbookEntry* previous = nullptr;
+  const auto is_over = [&](const RunbookEntry& other) {
+    return other.expected + other.timing.length <= entry.expected && (entry.is_step || other.expected < entry.expected);
+  };
+  for (const RunbookEntry& other : above) {
+    const bool has_open_end = is_over(other) && other.timing.length == Duration::zero();
+    const Duration latest = other.timing.latest_end() - (is_over(other) ? Duration() : other.timing.length);
+    const bool can_be_late = has_open_end || (other.timing.within > Duration::zero() && latest >= entry.expected);
+    if (can_be_late && other.expected <= entry.expected &&
+        (previous == nullptr || previous->expected <= other.expected))
+      previous = &other;
+  }
+  if (previous == nullptr) return;
+  set_key(written[static_cast<std::size_t>(previous - above.data())], "as", previous->name);
+  document::Node& own = written[above.size()];
+  own.entries.push_back({"when", {}, document::Node::map({})});
+  set_key(*own.find("when"), is_over(*previous) ? "end_of" : "start_of", previous->name);
 }
 
 std::vector<RunbookEntry> rewritten_entries(const Base& base, Duration delay, std::vector<document::Node>& written) {
   std::vector<RunbookEntry> entries;
-  std::optional<RunbookEntry> previous;
   for (std::size_t i = 0; i < base.runbook.size(); ++i) {
     const language::FaultEntry& fault = base.runbook[i];
     RunbookEntry entry{fault.as ? **fault.as : fmt::format("step-{}", i + 1),
                        language::is_step(fault),
+                       !fault.when,
                        {"", *fault.at, fault.longest(), "", fault.within ? **fault.within : Duration(), fault.delay()},
                        expected_start(fault, entries)};
     if (entry.is_step) set_key(written[i], "as", entry.name);
-    if (entry.is_step && !fault.when && previous && previous->expected <= entry.expected)
-      start_after(*previous, entry, written[i]);
+    if (entry.has_fixed_time) keep_in_order(entry, entries, written);
     if (written[i].find("when") != nullptr) {
       entry.timing.within += delay;
       set_key(written[i], "within", document::to_text(entry.timing.within));
     }
-    if (entry.is_step) previous = entry;
     entries.push_back(std::move(entry));
   }
   return entries;
@@ -83,9 +94,12 @@ void add_runbook(const Base& base, Space& space) {
     // The `undo` of a step that lasts is one more command.
     const Duration next = i + 1 < entries.size() ? entries[i + 1].expected : step.expected + step.timing.length;
     const Duration half = scaled(std::max(next - step.expected, {}), 0.5);
-    space.moments.push_back(
-        {"after " + step.name, lasts ? timing_at(step, "start_of", Trial().calm, std::max(half, kIntoLastingStep))
-                                     : timing_at(step, "end_of", Trial().calm, half)});
+    Step between = lasts ? timing_at(step, "start_of", Trial().calm, std::max(half, kIntoLastingStep))
+                         : timing_at(step, "end_of", Trial().calm, half);
+    // The command may take any part of the time until the next step.
+    if (!lasts && entries[i + 1].has_fixed_time)
+      between = {.move = "", .at = step.expected + half, .when = between.when, .within = half + delay};
+    space.moments.push_back({"after " + step.name, between});
   }
 }
 

@@ -66,6 +66,7 @@ struct Load {
   std::string name;
   Duration timeout{};
   std::set<std::string> needs = {};  // the components that serve it
+  bool has_one_register = false;     // for all runs in a cell, so a late write of one would look wrong in the next
 };
 
 // A moment of a runbook at which a fault can start.

@@ -248,6 +248,9 @@ Summary summarise(const Space& space, const Records& records, std::vector<Findin
     versions.insert(record.result.versions.begin(), record.result.versions.end());
     for (const std::string& known : record.result.explained) add_remark(summary.known, known, record.number);
     for (const std::string& step : record.result.failed_steps) add_remark(summary.failed_steps, step, record.number);
+    if (record.result.slow_recovery)
+      add_remark(summary.known, "The service needs more than 15 s to recover, but stays within its limit",
+                 record.number);
     const std::string& variant = record.trial.variant;
     if (record.stage == Stage::kBaseline) {
       if (baseline_of(variant, records) == Baseline::kDropped && dropped.insert(variant).second)
