@@ -78,6 +78,7 @@ Result<void> remove_memory_group(const std::string& name) {
   const Wait wait{.what = folder.string() + " to be empty", .deadline = Deadline::in(std::chrono::seconds(10))};
   return eventually(wait, [&]() -> Result<void> {
     if (rmdir(folder.c_str()) == 0 || errno == ENOENT) return {};
+    if (errno == EBUSY) return fail(ErrorKind::kUnavailable, "it still has a process");
     return fail_errno(errno, "removing it");
   });
 }

@@ -42,6 +42,16 @@ class MemoryGroupTest : public testing::Test {
   std::unique_ptr<MemoryGroup> group_;
 };
 
+TEST_F(MemoryGroupTest, ItsRemovalWaitsForTheLastProcess) {
+  SpawnOptions options;
+  options.arguments = {"/bin/sleep", "0.5"};
+  options.memory_group = group_->door();
+  const auto process = Process::spawn(options);
+  ASSERT_TRUE(process) << process.error().message();
+  const auto removed = remove_memory_group(name_);
+  EXPECT_TRUE(removed) << removed.error().message();
+}
+
 TEST_F(MemoryGroupTest, TheKernelEndsWhoTakesMoreThanThereIs) {
   EXPECT_EQ(keeping(32), "exit code 0");
   EXPECT_EQ(*group_->ended(), 0U);
