@@ -108,7 +108,7 @@ Result<Process> CellRunner::spawn_cell(const Record& record) const {
   const Fd log = CHAMBER_TRY(created_file(run + ".log"));
   const Fd said = CHAMBER_TRY(created_file(cell + ".json"));
   std::vector<std::string> words{"--json", "up", run + ".yaml", "--attached", "--out", cell};
-  for (const std::string& setting : record.equipment) words.insert(words.end(), {"--set", setting});
+  for (const std::string& setting : settable(record.equipment)) words.insert(words.end(), {"--set", setting});
   SpawnOptions spawn;
   spawn.arguments = program_with(common_, words);
   spawn.environment = servers::Surroundings::of_process().environment;

@@ -10,7 +10,7 @@ constexpr Duration kCautionAfterBusy = std::chrono::seconds(30);
 
 // Another cell could cause the failure.
 bool runs_alone(const Record& record) {
-  return record.stage == Stage::kConfirm;
+  return record.stage == Stage::kConfirm || record.was_busy_before;
 }
 
 class Search {

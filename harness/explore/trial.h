@@ -125,6 +125,7 @@ struct Record {
   int cell = 0;                          // the number of the first trial in its cell; 0 before 0.8.0
   std::string row = {};                  // of the planner's table
   std::set<std::string> equipment = {};  // that its cell gets if it is new: equipment_for(); not stored
+  bool was_busy_before = false;          // so it needs the machine for itself; not stored
 
   [[nodiscard]] bool has_new_cell() const { return cell == 0 || cell == number; }
   [[nodiscard]] bool is_confirmation() const { return stage == Stage::kConfirm || stage == Stage::kRepeat; }

@@ -100,8 +100,8 @@ class Investigation {
     return record;
   }
 
-  Result<const Record*> outcome(Stage stage, const Trial& trial) {
-    return outcome({.stage = stage, .trial = trial},
+  Result<const Record*> outcome(Stage stage, const Trial& trial, bool was_busy_before = false) {
+    return outcome({.stage = stage, .trial = trial, .was_busy_before = was_busy_before},
                    [&](const Record* one) { return one->stage == stage && is_same_plan(one->trial, trial); });
   }
 
@@ -139,8 +139,10 @@ class Investigation {
 
   Result<const Record*> next_confirmation(const Finding& finding, const Tally& tally, bool may_vary) {
     const bool is_of_service = space_.is_of_service() && component_named_by(finding.symptom.subject) == space_.focus;
-    // A server's timeouts are short enough for another cell to matter. A service's limits are not.
-    const bool depends_on_load = finding.symptom.depends_on_time() && !is_of_service;
+    // A server's timeouts are short enough for another cell to matter. A service's limits are not, nor is a node's time
+    // to recover.
+    const bool depends_on_load =
+        finding.symptom.depends_on_time() && finding.symptom.kind != SymptomKind::kUnhealthy && !is_of_service;
     const bool runs_alone =
         (depends_on_load && finding.hits > 0) || (finding.symptom.depends_on_time() && tally.blind > 0);
     const Trial trial = may_vary && finding.hits == 0 && tally.misses > 0 ? plan_after(tally.misses) : finding.trial;
@@ -184,8 +186,10 @@ class Investigation {
 
   // Nothing if too many of its runs were inconclusive.
   Result<std::optional<bool>> fails(Stage stage, const Trial& trial, int passes) {
+    bool was_busy = false;
     for (int tries = 0; tries < kMostTries; ++tries) {
-      const Record* const record = CHAMBER_TRY(outcome(stage, trial));
+      const Record* const record = CHAMBER_TRY(outcome(stage, trial, was_busy));
+      was_busy = was_busy || record->result.ending == Ending::kBusy;
       if (hit_in(*record) != nullptr) return std::optional(true);
       if (record->result.is_conclusive() && --passes == 0) return std::optional(false);
     }

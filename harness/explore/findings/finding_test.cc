@@ -73,6 +73,15 @@ TEST_F(ExploreFinding, AServiceThatRecoversSlowlyGetsLongerLoadsAndHidesNoHang) 
   }
 }
 
+TEST_F(ExploreFinding, ARunWithUpstreamsTimeoutsThatWasBusyRunsAlone) {
+  const TrialResult down = failure_if(true, SymptomKind::kDowntime, "down");
+  const Finding finding = investigated(down, [&](const Record& record) {
+    return record.stage == Stage::kUpstream && !record.was_busy_before ? TrialResult{Ending::kBusy} : down;
+  });
+  EXPECT_EQ(finding.standing, Standing::kConfirmed);
+  EXPECT_EQ(std::ranges::count(records_, Stage::kUpstream, &Record::stage), 2);
+}
+
 TEST_F(ExploreFinding, RunsWithoutAVerdictDismissNothing) {
   for (const Ending ending : {Ending::kBusy, Ending::kError, Ending::kInconclusive}) {
     const auto until = [&](int last) {
@@ -148,14 +157,15 @@ TEST_F(ExploreFinding, TriesTheFaultNearestToTheViolationFirst) {
   EXPECT_EQ(std::ranges::count(records_, Stage::kShrink, &Record::stage), 1);
 }
 
-TEST_F(ExploreFinding, OnlyAServersTimeSymptomNeedsAnIdleMachine) {
+TEST_F(ExploreFinding, OnlyAServersDowntimeNeedsAnIdleMachine) {
   trial_.faults.resize(1);
   const auto alone = [&](SymptomKind kind) {
     investigated(failure_if(true, kind), [&](const Record&) { return failure_if(true, kind); });
     return std::ranges::count(records_, Stage::kConfirm, &Record::stage);
   };
   EXPECT_EQ(alone(SymptomKind::kData), 0);
-  EXPECT_EQ(alone(SymptomKind::kUnhealthy), 1);
+  EXPECT_EQ(alone(SymptomKind::kUnhealthy), 0);
+  EXPECT_EQ(alone(SymptomKind::kDowntime), 1);
 }
 
 // Its runs have the stage `confirm`, times that today's plans lack, and no cell.

@@ -221,7 +221,8 @@ class Choice {
       record.trial = std::move(trial);
       return record;
     }
-    return {.stage = Stage::kBaseline, .trial = {trial.variant, trial.settings}, .equipment = record.equipment};
+    return {
+        .stage = Stage::kBaseline, .trial = {trial.variant, trial.settings}, .equipment = settable(record.equipment)};
   }
 
   const Space& space_;

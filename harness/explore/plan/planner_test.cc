@@ -232,6 +232,15 @@ TEST(ExploreCells, TakeSixTrialsOrUntilASymptomAndHaveWhatTheirFaultsNeed) {
   }
 }
 
+TEST(ExploreCells, AreGivenOnlySettingsThatTheirComponentsHave) {
+  const Space space = space_of({"objectstore-all-lose-power"});
+  std::set<std::string> all;
+  for (const auto& [label, move] : space.moves) all.merge(equipment_for(space, {{label}}));
+  const std::set<std::string> given = settable(all);
+  EXPECT_TRUE(all.size() > given.size() && !given.empty());
+  EXPECT_TRUE(read_trial(space, {.settings = {given.begin(), given.end()}}));
+}
+
 TEST(ExploreCells, AreAddedWhileTheMachineHasRoom) {
   const Space space = space_of({"shop"});
   const auto trials_with = [&](std::size_t cells) {

@@ -108,6 +108,16 @@ std::set<std::string> standard_equipment(const Space& space) {
   return equipment_for(space, faults);
 }
 
+std::set<std::string> settable(std::set<std::string> equipment) {
+  std::set<std::string> possible;
+  for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
+    for (const document::ParameterSpec& setting : component.settings)
+      possible.insert(fmt::format("stack.{}.{}=true", component.name, setting.name));
+  }
+  std::erase_if(equipment, [&](const std::string& one) { return !possible.contains(one); });
+  return equipment;
+}
+
 Duration scaled(Duration time, double factor) {
   return std::chrono::milliseconds(100 * std::llround(seconds(time) * factor * 10));
 }

@@ -17,6 +17,8 @@ namespace chamber::explore {
 [[nodiscard]] std::set<std::string> equipment_for(const Space& space, const std::vector<Step>& faults);
 // What every cell gets. A service's own disk costs little, and its faults should not wait for a new cell.
 [[nodiscard]] std::set<std::string> standard_equipment(const Space& space);
+// The part that a cell can get through --set. It gets the rest only from the faults of its first trial.
+[[nodiscard]] std::set<std::string> settable(std::set<std::string> equipment);
 
 // Twice the budget, and the time in which the faults may keep the load from being served.
 [[nodiscard]] Duration outage_limit(const Space& space, const Trial& trial, const Load& load);
