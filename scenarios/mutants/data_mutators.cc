@@ -5,6 +5,7 @@
 #include "harness/history/transaction.h"
 #include "scenarios/mutants/mutator.h"
 #include "scenarios/mutants/workload_model.h"
+#include "scenarios/words/invariants.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::mutants {
@@ -62,12 +63,15 @@ class DataEditor {
   bool make_stale() {
     if (model_.data == Data::kAccounts) return repeat_transfer(-1, 1);
     std::map<std::uint64_t, Values> written;
+    std::set<std::uint64_t> changed;  // keys, since `from_`
     const Access* read = nullptr;
     Values stale;
     for (const Access& access : accesses_) {
       Values& of_key = written[access.key];
       if (!access.reads) of_key.push_back(access.values.front());
-      if (!access.reads || of_key.size() < 2 || access.operation->start < from_) continue;
+      if (access.operation->start < from_) continue;
+      if (!access.reads) changed.insert(access.key);
+      if (!access.reads || of_key.size() < 2 || !changed.contains(access.key)) continue;
       if (model_.lags && access.operation->final) break;
       read = &access;
       stale = {model_.lags ? of_key.front() : of_key[of_key.size() - 2]};
@@ -198,16 +202,19 @@ class DataEditor {
   std::vector<Access> accesses_;  // by start
 };
 
-// Turns the answers to the uses of one credential into their opposite: one that is accepted at the end or, with
-// `revoked`, one that is refused then.
-bool invert_uses(History& history, const std::string& load, bool revoked, std::size_t most) {
+// Turns the answers to the uses of one credential into their opposite: one issued since `from` that is accepted at the
+// end or, with `revoked`, one that is refused then.
+bool invert_uses(History& history, const std::string& load, Instant from, bool revoked, std::size_t most) {
   const auto workload = history.find_name(load);
   const Outcome right = revoked ? Outcome::kFail : Outcome::kOk;
   const auto is_right_use = [&](const Operation& use) {
     return use.workload == workload && use.function == Function::kUse && use.outcome == right;
   };
-  const auto last =
-      std::ranges::find_if(history.operations, [&](const Operation& use) { return use.final && is_right_use(use); });
+  std::set<std::optional<std::int64_t>> issued;
+  const auto last = std::ranges::find_if(history.operations, [&](const Operation& one) {
+    if (one.workload == workload && one.function == Function::kIssue && one.start >= from) issued.insert(one.value);
+    return one.final && is_right_use(one) && issued.contains(one.value);
+  });
   if (last == history.operations.end()) return false;
   const std::optional<std::int64_t> credential = last->value;
   std::size_t inverted = 0;
@@ -219,26 +226,39 @@ bool invert_uses(History& history, const std::string& load, bool revoked, std::s
   return true;
 }
 
+// Until then the checks accept that writes are taken back.
+Duration end_of_restores(const language::Plan& plan) {
+  Duration end{};
+  for (const language::FaultEntry& fault : plan.faults) {
+    if (fault.parameters.find("rolls_back_to") != nullptr ||
+        language::standard_vocabulary().fault(*fault.kind)->rolls_back)
+      end = std::max(end, fault.end() + std::chrono::seconds(1));
+  }
+  return end;
+}
+
 // Names `check`, or the first invariant if the workload's model has another one for it. A listed check is always
 // enforced.
-std::string advice_to_add(const language::LoadEntry& load, const std::string& check) {
+std::string advice_to_add(const language::LoadEntry& load, const WorkloadModel& model, const std::string& check) {
   const language::WorkloadSpec& spec = *language::standard_vocabulary().workload(*load.workload);
   const bool is_invariant = std::ranges::count(spec.invariants, check) > 0;
-  if (spec.model.lags && !is_invariant) return fmt::format("add {{staleness: {}, at_most: …}}", *load.name());
+  if (model.lags && !is_invariant) return fmt::format("add {{staleness: {}, at_most: …}}", *load.name());
   return fmt::format("add {{{}: {}}}", is_invariant ? check : spec.invariants.at(0), *load.name());
 }
 
 }  // namespace
 
 Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language::LoadEntry& load) {
-  const WorkloadModel* const model = CHAMBER_TRY(model_of(*load.workload));
   const std::string name = *load.name();
+  WorkloadModel model = *CHAMBER_TRY(model_of(*load.workload));
+  model.lags = model.lags || language::stack_allows_stale_reads(run.plan, name);
+  const Instant restored = run.history.origin + end_of_restores(run.plan);
   std::vector<Mutator> mutators;
-  if (model->data == Data::kCredentials) {
-    const std::string advice = advice_to_add(load, "credentials_live");
+  if (model.data == Data::kCredentials) {
+    const std::string advice = advice_to_add(load, model, "credentials_live");
     const auto add = [&](const char* defect, const char* about, bool revoked, std::size_t most) {
-      mutators.push_back(
-          {defect, name, about, advice, [=](History& history) { return invert_uses(history, name, revoked, most); }});
+      mutators.push_back({defect, name, about, advice,
+                          [=](History& history) { return invert_uses(history, name, restored, revoked, most); }});
     };
     add("lost value", "an issued credential is always refused", false, SIZE_MAX);
     add("stale value", "a revoked credential is still accepted", true, SIZE_MAX);
@@ -246,14 +266,14 @@ Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language
     return mutators;
   }
   // A read that may lag shows a loss only when much of the load is still to come.
-  const Instant from = run.history.origin + *run.plan.duration * (model->lags ? 1 : 3) / 4;
+  const Instant from = std::max(run.history.origin + *run.plan.duration * (model.lags ? 1 : 3) / 4, restored);
   const auto add = [&](bool fits, const char* defect, const char* about, bool (DataEditor::*edit)(),
                        const char* check) {
     if (!fits) return;
-    mutators.push_back({defect, name, about, advice_to_add(load, check),
-                        [=](History& history) { return (DataEditor(history, name, *model, from).*edit)(); }});
+    mutators.push_back({defect, name, about, advice_to_add(load, model, check),
+                        [=](History& history) { return (DataEditor(history, name, model, from).*edit)(); }});
   };
-  const Data data = model->data;
+  const Data data = model.data;
   const bool ordered = data == Data::kLists || data == Data::kListTransactions;
   const bool accounts = data == Data::kAccounts;
   const bool read_under_load = data != Data::kNone && load.parameters.find("reads") != nullptr;
@@ -265,9 +285,8 @@ Result<std::vector<Mutator>> data_mutators(const HealthyRun& run, const language
   add(elements, "duplicated value", "one read shows an element twice", &DataEditor::duplicate, "valid_reads");
   add(accounts, "duplicated value", "one transfer is made twice", &DataEditor::duplicate, "no_lost_acks");
   add(ordered, "reordered values", "one read shows two elements swapped", &DataEditor::reorder, "valid_reads");
-  add(accounts || !model->torn.empty(), "torn value", "one read sees half of a write", &DataEditor::tear,
-      "valid_reads");
-  add(read_under_load && !model->lags && !accounts, "invisible for a while", "reads miss new writes for 2 s",
+  add(accounts || !model.torn.empty(), "torn value", "one read sees half of a write", &DataEditor::tear, "valid_reads");
+  add(read_under_load && !model.lags && !accounts, "invisible for a while", "reads miss new writes for 2 s",
       &DataEditor::delay, "no_stale_reads");
   return mutators;
 }

@@ -8,6 +8,7 @@
 #include "harness/check/exemptions.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/steps/step_notes.h"
+#include "harness/check/windows.h"
 #include "harness/history/notes.h"
 #include "scenarios/language/error_classes.h"
 #include "scenarios/language/load_steps.h"
@@ -52,7 +53,9 @@ bool takes_role_away(const FaultEntry& fault, const std::string& role) {
   if (!spec.moves_role.empty()) return role == spec.moves_role;
   const bool is_partial = fault.parameters.find("to") != nullptr || fault.parameters.find("port") != nullptr ||
                           fault.parameters.find("program") != nullptr;
-  return fault.target && **fault.target == role && !is_partial && spec.stops_service;
+  // After a fault without a length, the node can be back before its role has moved.
+  return fault.target && **fault.target == role && !is_partial && spec.stops_service &&
+         spec.lasting != language::Lasting::kNo;
 }
 
 class Simulation {
@@ -106,10 +109,16 @@ class Simulation {
         const StepNote note{.fault = index, .step = language::step_name(fault), .exit_code = 0};
         event(start, EventKind::kNote, std::string(kStepNote), note.text());
       }
-      event(start, EventKind::kFaultStart, name);
-      event(proof, EventKind::kFaultProved, name, "simulated");
-      event(undo, EventKind::kFaultUndo, name);
-      event(undo + milliseconds(1), EventKind::kFaultEnd, name, std::string(kUndone));
+      const std::string note =
+          fault_note(index, *fault.kind, {name.substr(std::min(fault.kind->size() + 1, name.size()))});
+      const auto noted = [&](Instant when, EventKind kind, std::string_view detail = {}) {
+        event(when, EventKind::kNote, std::string(kFaultNote), note);
+        event(when, kind, name, std::string(detail));
+      };
+      noted(start, EventKind::kFaultStart);
+      noted(proof, EventKind::kFaultProved, "simulated");
+      noted(undo, EventKind::kFaultUndo);
+      noted(undo + milliseconds(1), EventKind::kFaultEnd, kUndone);
       proven_.push_back({proof, undo, name});
     }
     return {};

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/check/service/alerted.h"
+#include "harness/history/notes.h"
 #include "harness/history/probe_reads.h"
 #include "scenarios/mutants/test_runs.h"
 
@@ -158,6 +159,7 @@ TEST_F(WholePeriod, ALeaderThatReturnsAfterItsStepDownDidNotStay) {
   simulate_plan(shipped_plan("failover/vault-step-down"));
   for (Event& event : history_.events) {
     if (event.subject.starts_with("vault.step-down")) event.subject = "vault.step-down";
+    if (event.subject == kFaultNote) event.detail.erase(event.detail.rfind(' '));  // a real one names no node
   }
   set_holders("vault.leader", {{0, "vault-0"}, {4.2, ""}, {14.7, "vault-0"}});
   const CheckResult result = result_of("roles_changed vault.leader");

@@ -228,21 +228,29 @@ Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const LoadE
 
   const std::string add_limit = "add or tighten {outage: " + name + ", at_most: …}";
   const std::string keep_restored = "do not skip `service restored`, and raise the rate of a slow load";
+  // Steps take no time in a simulation. Real ones can wait for the service, and the load goes on meanwhile.
+  const bool outlasts_steps = std::ranges::any_of(plan.faults, &FaultEntry::follows_steps) && from + length > load_end;
+  const auto too_long = [&](Mutator mutator) {
+    if (!outlasts_steps) return mutator;
+    return not_applied(
+        mutator.name, name,
+        fmt::format("the limits call for an outage of {}, and the simulated steps end sooner", human(length)));
+  };
   std::vector<Mutator> mutators;
   for (const auto& [kind, of_kind] : by_kind(operations)) {
     const Selection stalled{name, from, end_of_outage(of_kind, from, length, load_end), kind};
-    mutators.push_back(
+    mutators.push_back(too_long(
         {fmt::format("{} stalled", to_string(kind)), name,
          fmt::format("no {} operation is answered for {}", to_string(kind), human(stalled.to - from)), add_limit,
-         [stalled, timeout = *load.timeout](History& history) { return stall(history, stalled, timeout); }});
+         [stalled, timeout = *load.timeout](History& history) { return stall(history, stalled, timeout); }}));
     const Selection refused{.load = name, .kind = kind};
     mutators.push_back({fmt::format("{} always refused", to_string(kind)), name,
                         fmt::format("no {} operation ever succeeds", to_string(kind)), keep_restored,
                         [refused](History& history) { return refuse(history, refused); }});
   }
   const Selection late{name, from, end_of_outage(operations, from, length, load_end)};
-  mutators.push_back({"returns late", name, fmt::format("service is down for {}", human(late.to - from)), add_limit,
-                      [late](History& history) { return refuse(history, late); }});
+  mutators.push_back(too_long({"returns late", name, fmt::format("service is down for {}", human(late.to - from)),
+                               add_limit, [late](History& history) { return refuse(history, late); }}));
   mutators.push_back(flapping(load, allowance, from, run.history.origin + *plan.duration));
   for (const FaultEntry& fault : plan.faults) {
     if (calls_for_failover(plan, fault, load)) mutators.push_back(down_for_whole_fault(run, fault, name, allowance));

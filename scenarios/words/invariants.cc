@@ -103,4 +103,10 @@ Duration locks_expire_in(const Plan& plan, const LoadEntry& load) {
   return longest;
 }
 
+bool stack_allows_stale_reads(const Plan& plan, const std::string& load) {
+  return std::ranges::any_of(invariants_of(plan), [&](const Invariant& one) {
+    return one.check.kind == "linearizable" && *one.check.subject == load && !one.not_guaranteed.empty();
+  });
+}
+
 }  // namespace chamber::language

@@ -54,13 +54,6 @@ Checks linearizable(const CheckRequest& request) {
       {.workload = request.subject(), .limits = limits_of(request), .accounts_for_writes = true});
 }
 
-// Whether the stack's settings let any read be stale, also without a fault. Then only the final reads prove a loss.
-bool stack_allows_stale_reads(const CheckRequest& request) {
-  return std::ranges::any_of(invariants_of(request.plan), [&](const Invariant& one) {
-    return one.check.kind == "linearizable" && *one.check.subject == request.subject() && !one.not_guaranteed.empty();
-  });
-}
-
 // A scenario that lists the check wants more of the overwritten values verified than the invariant does.
 Checks no_lost_acks(const CheckRequest& request) {
   const WorkloadModel model = CHAMBER_TRY(judged_model(request));
@@ -69,7 +62,8 @@ Checks no_lost_acks(const CheckRequest& request) {
     return listed.kind == request.entry.kind && *listed.subject == request.subject();
   });
   const bool are_reads_fresh = !model.lags && !model.not_guaranteed.contains("linearizable") &&
-                               !model.not_guaranteed.contains("no_stale_reads") && !stack_allows_stale_reads(request);
+                               !model.not_guaranteed.contains("no_stale_reads") &&
+                               !stack_allows_stale_reads(request.plan, request.subject());
   const NoLostAcksOptions options{
       .workload = request.subject(), .every_read = are_reads_fresh, .needs_most_verified = is_listed};
   std::vector<Check> checks = CHAMBER_TRY(one(request.name(), check_no_lost_acks, options));

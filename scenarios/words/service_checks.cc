@@ -244,11 +244,12 @@ Result<void> simulate_idle_samples(const HealthyRecord& record) {
   // One series has the nodes of all such checks.
   if (&record.entry != &*std::ranges::find(checks, record.entry.kind, &CheckEntry::kind)) return {};
   constexpr Duration kEvery = std::chrono::seconds(1);
-  for (Duration time{}; time < *record.plan.duration; time += kEvery) {
+  for (Duration time{}; record.at(time) < record.load_end; time += kEvery) {
     ResourceSample sample{record.at(time), record.at(time + kEvery), 1, {}};
     for (const ResourceKind& kind : kResourceKinds) {
       for (const CheckEntry& check : checks) {
-        if (check.kind == record.entry.kind) sample.users[*check.subject + "-0"][kind.resource] = 0;
+        // A node without memory and open files would count as not found.
+        if (check.kind == record.entry.kind) sample.users[*check.subject + "-0"][kind.resource] = kind.is_rate ? 0 : 1;
       }
     }
     record.add(sample.to, EventKind::kNote, kResourceNote, sample.text());
