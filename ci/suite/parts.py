@@ -33,6 +33,8 @@ SMOKE_TESTS = (
 )
 SMOKE = "|".join(f"^{re.escape(name)}" for name in SMOKE_TESTS)
 
+MUTANTS = r"^selftest\.mutants$"
+
 # Integration tests that need MONITORING_SERVERS.
 NEED_MONITORING = r"^RunbookTest\.ACommandStartsWhileVaultIsSealedAndAChangedFileIsRefused$"
 
@@ -111,9 +113,10 @@ def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
 
 def landing_parts() -> Iterator[Part]:
     yield Part("unit", "unit tests", WITH_BUILD, (Ctest("unit", 1700, without=f"{NEED_ROOT}|{ASSERT_SPEED}"),))
-    yield Part("checks", "released promises, the manual's examples, the CI scripts, and lint without clang-tidy", WITH_BUILD, (
+    yield Part("checks", "released promises, the manual's examples, mutants, the CI scripts, and fast lint", WITH_BUILD, (
         Command(f"ci/released/check {CHAMBER}"),
         Command(f"ci/docs-test {CHAMBER}"),
+        Ctest("scenario", 1, only=MUTANTS),
         Command("python3 -m unittest discover -s ci -p '*_test.py'", files=r"^ci/(?!staging/).*_test\.py$"),
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
@@ -139,8 +142,8 @@ def integration_parts() -> Iterator[Part]:
     yield Part("unit-speed", "unit tests that assert a speed", WITH_BUILD, (Ctest("unit", 5, only=ASSERT_SPEED),))
     yield Part("integration", "tests with real servers or namespaces", (*WITH_SERVERS, MONITORING_SERVERS),
                (Ctest("itest", 300, without=SMOKE),))
-    yield Part("end-to-end", "mutants, the short self-test, a team's CI, an installed copy and the Go programs", WITH_SERVERS, (
-        Ctest("scenario", 2),
+    yield Part("end-to-end", "the short self-test, a team's CI, an installed copy and the Go programs", WITH_SERVERS, (
+        Ctest("scenario", 1, without=MUTANTS),
         Command("ci/matrix-test"),
         Command("ci/installed-test"),
         Command(f"python3 ci/docs/cell_page.py {CHAMBER} --check"),
