@@ -70,7 +70,7 @@ std::string unknown_command_text(const CLI::App& parent, const std::string& word
   for (const CLI::App* const command : listed_commands(parent)) names.push_back(command->get_name());
   std::string near = document::suggest_near_words(word, names);
   if (near.empty()) {  // `chamber merge` for `chamber matrix merge`
-    for (const CommandHelp& help : command_helps()) names.emplace_back(help.name);
+    for (const CommandHelp& help : command_helps()) names.push_back(fmt::format("chamber {}", help.name));
     near = document::suggest_near_words(word, names);
   }
   const std::string path = command_path(parent);

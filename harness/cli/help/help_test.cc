@@ -45,7 +45,8 @@ TEST_F(CommandLineHelp, EachCommandIsListedAndHasExamplesAndExitCodes) {
 TEST_F(CommandLineHelp, AMistypedWordGetsASuggestion) {
   EXPECT_THAT(advice_for("mesure x"), testing::HasSubstr("did you mean \"measure\"?"));
   EXPECT_THAT(advice_for("matrix rnu quick"), testing::HasSubstr("did you mean \"run\"?"));
-  EXPECT_THAT(advice_for("merge a b"), testing::HasSubstr("did you mean \"matrix merge\"?"));
+  EXPECT_THAT(advice_for("merge a b"), testing::HasSubstr("did you mean \"chamber matrix merge\"?"));
+  EXPECT_THAT(advice_for("matrix list"), testing::HasSubstr("did you mean \"chamber list\""));
   EXPECT_THAT(advice_for("run x --sede=1"), testing::HasSubstr("did you mean \"--seed\"?"));
   EXPECT_THAT(advice_for("explore --like x --vary a=1,2"), testing::HasSubstr("takes no value"));
   EXPECT_FALSE(help_of(app_, {"mesure"}));
