@@ -50,6 +50,21 @@ checks: [{outage: vault.register, at_most: 1s}, {command: f}, {command: g, when:
   for (const Mutant& mutant : mutants) EXPECT_TRUE(mutant.killed()) << mutant.name;
 }
 
+TEST(Mutation, ALooseLimitIsAGapWhenNoStepCanWaitForTheService) {
+  const char* const text = R"(name: x
+about: It works.
+stack: {postgres: 3}
+load: [{workload: postgres.append, rate: 20/s}]
+steps: [{do: kill, target: postgres.primary, for: 3s}, {wait: 15s}]
+checks: [{outage: postgres.append, at_most: 10m}]
+)";
+  const auto mutants =
+      mutants_of(language::make_plan({.file = "x.yaml", .text = text}, language::standard_vocabulary()));
+  const auto mutant = std::ranges::find(mutants, "returns late", &Mutant::name);
+  ASSERT_NE(mutant, mutants.end());
+  EXPECT_FALSE(mutant->killed());
+}
+
 TEST(Mutation, AFailoverLimitMayOutlastTheFault) {
   const std::vector<Mutant> mutants = mutants_of(shipped_plan("defects/postgres-crashed-primary-keeps-lock", {}));
   const auto mutant = std::ranges::find(mutants, "no failover", &Mutant::name);

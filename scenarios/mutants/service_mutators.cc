@@ -4,6 +4,7 @@
 #include "harness/cell/target_list.h"
 #include "harness/check/service/errors.h"
 #include "scenarios/language/load_steps.h"
+#include "scenarios/language/steps/commands.h"
 #include "scenarios/mutants/mutator.h"
 #include "scenarios/words/words.h"
 
@@ -228,8 +229,9 @@ Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const LoadE
 
   const std::string add_limit = "add or tighten {outage: " + name + ", at_most: …}";
   const std::string keep_restored = "do not skip `service restored`, and raise the rate of a slow load";
-  // Steps take no time in a simulation. Real ones can wait for the service, and the load goes on meanwhile.
-  const bool outlasts_steps = std::ranges::any_of(plan.faults, &FaultEntry::follows_steps) && from + length > load_end;
+  // Commands take no time in a simulation. Real ones can wait for the service, and the load goes on meanwhile.
+  const auto can_wait = [](const FaultEntry& fault) { return fault.follows_steps() && *fault.kind == language::kStep; };
+  const bool outlasts_steps = std::ranges::any_of(plan.faults, can_wait) && from + length > load_end;
   const auto too_long = [&](Mutator mutator) {
     if (!outlasts_steps) return mutator;
     return not_applied(
