@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include <random>
 #include <sstream>
 
 #include "harness/base/random.h"
@@ -88,8 +89,28 @@ TEST(LogEntry, HasNoCredential) {
 TEST(LogEntry, ARandomWordIsNotQuoted) {
   EXPECT_EQ(quotable("issued sk-f46b113e125ec4485806aedb, xQzWvbNmKtRpLsDfGhJcYaUe", 99),
             "issued sk-‹random›, ‹random›");
-  const std::string names = "ListObjectsV2Paginator 00000002000000000000001A 344712907125047298";
-  EXPECT_EQ(quotable(names, 99), names);
+  for (const char* key :
+       {"841771dc-11c9-bbc7-bcac-6a3945a69cd9", "QKWZVHRTNM7PLDXBGYCF", "Xk3vQ9zLm2Rt7Yb-W4nHc8JpD1sFg6_Ue5AoK0iTqZx"})
+    EXPECT_EQ(quotable(std::string("issued ") + key + ".", 99), "issued ‹random›.");
+  for (const char* name : {"ListObjectsV2Paginator", "00000002000000000000001A", "344712907125047298",
+                           "zitadel-7d9f8c6b5d-x2k4p", "/tmp/chamber-G1RJb8/postgres-1/data/PG_VERSION",
+                           "RELEASE.2025-09-07T16-13-09Z", "PATRONI_POSTGRESQL_DATA_DIR", "X-Amz-Content-Sha256"})
+    EXPECT_EQ(quotable(name, 99), name);
+}
+
+TEST(LogEntry, NearlyEveryKeyInBase64IsHidden) {
+  constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+  std::seed_seq seed{1};
+  std::mt19937 random(seed);
+  for (const auto& [length, most_quoted] : {std::pair(22, 30), std::pair(43, 3)}) {
+    int quoted = 0;
+    for (int i = 0; i < 1000; ++i) {
+      std::string key;
+      while (std::ssize(key) < length) key += kAlphabet[random() % kAlphabet.size()];
+      if (quotable(key, 99) == key) ++quoted;
+    }
+    EXPECT_LE(quoted, most_quoted) << length;
+  }
 }
 
 TEST(LogEntry, ACutKeepsTheEnd) {

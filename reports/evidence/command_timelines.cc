@@ -8,6 +8,7 @@
 #include "harness/check/service/passes.h"
 #include "harness/check/steps/step_notes.h"
 #include "harness/net/auth/masking.h"
+#include "reports/logs/random_words.h"
 #include "scenarios/language/steps/commands.h"
 
 namespace chamber {
@@ -56,7 +57,7 @@ CommandTimelines command_timelines(const History& history, const Verdict& verdic
                          .took_s = seconds(note.took),
                          .exit_code = note.exit_code,
                          .tries = note.tries,
-                         .output = note.output,
+                         .output = without_random_words(note.output),
                          .ending = note.ending(),
                          .command = masked(command_of_step(note, plan))});
   }

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
-#include <set>
 #include <utility>
 
 #include "harness/base/text.h"
 #include "harness/base/utf8.h"
 #include "harness/net/auth/masking.h"
+#include "reports/logs/random_words.h"
 
 namespace chamber {
 namespace {
@@ -205,15 +205,6 @@ bool is_http_status(std::string_view before, std::string_view word) {
   return before.ends_with('"') || before.ends_with("status") || before.ends_with("code") || before.ends_with("HTTP");
 }
 
-// A WAL file's name has too few different characters, and a name in camel case too few capitals.
-bool looks_random(std::string_view word) {
-  if (word.size() < 20 || std::set<char>(word.begin(), word.end()).size() < 8) return false;
-  const auto count = [&](char first, char last) {
-    return std::ranges::count_if(word, [&](char c) { return c >= first && c <= last; });
-  };
-  return count('0', '9') >= 3 || (count('A', 'Z') >= 6 && count('a', 'z') >= 6);
-}
-
 }  // namespace
 
 std::string_view to_string(LogLevel level) {
@@ -247,17 +238,6 @@ std::uint64_t pattern_of(std::string_view text, std::uint64_t seed) {
       hash = (hash ^ static_cast<unsigned char>(text[begin])) * kPrime;
   }
   return hash;
-}
-
-std::string without_random_words(std::string_view text) {
-  std::string kept;
-  while (!text.empty()) {
-    const auto* const end = std::ranges::find_if(text, [](char c) { return !is_letter_byte(c) && !is_digit_byte(c); });
-    const std::string_view word = text.substr(0, std::max<std::ptrdiff_t>(end - text.begin(), 1));
-    kept += looks_random(word) ? "‹random›" : word;
-    text.remove_prefix(word.size());
-  }
-  return kept;
 }
 
 std::string quotable(std::string_view text, std::size_t bytes) {

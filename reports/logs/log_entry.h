@@ -35,9 +35,6 @@ struct LogEntry {
 // The same for texts that differ only in numbers, addresses and IDs.
 [[nodiscard]] std::uint64_t pattern_of(std::string_view text, std::uint64_t seed = 0);
 
-// A long random word may be a credential that chamber has never seen, and reports are published.
-[[nodiscard]] std::string without_random_words(std::string_view text);
-
 // One line without colours and credentials. A longer one loses its middle, because a cause usually comes last.
 [[nodiscard]] std::string quotable(std::string_view text, std::size_t bytes);
 

@@ -12,6 +12,7 @@
 
 #include "harness/base/utf8.h"
 #include "reports/logs/log_entry.h"
+#include "reports/logs/random_words.h"
 
 namespace chamber {
 namespace {
