@@ -75,6 +75,8 @@ MONITORING_SERVERS = needs.servers("mailpit prometheus alertmanager blackbox-exp
 KMS = needs.servers("local-kms")
 TRACK_RECORD_SERVERS = needs.servers(
     "patroni@3.0.3 patroni@3.0.4 patroni@3.1.0 patroni@3.1.1 vault@2.0.1 minio@RELEASE.2025-01-20T14-49-07Z")
+# The beginnings of the names of local scenarios that need those.
+NEED_MORE_SERVERS = ("seal/kms-", "observability/", "deployment/")
 COMPILED_SERVERS = {
     "local-seal": (KMS,),
     "kind-failover": (OPERATOR,),
@@ -129,8 +131,8 @@ def landing_parts() -> Iterator[Part]:
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
     yield Part("buggy-store-short", "one run of stores with seeded bugs", WITH_SERVERS,
                (Command(f'python3 -m ci.buggy_store {CHAMBER} 1-30 --short --out "$RESULTS/buggy-store-short"'),))
-    scenarios = tuple(step for part in scenario_parts("local") if part.needs == WITH_SERVERS and not part.partly_needs
-                      for step in part.steps if isinstance(step, Scenario))
+    scenarios = tuple(case for case in catalogue.cases()
+                      if case.substrate == "local" and not case.scenario.startswith((*NEED_DOWNLOADS, *NEED_MORE_SERVERS)))
     yield Part("spot-check", "five minutes of integration tests and local scenarios, chosen by the commit", WITH_SERVERS,
                (SpotCheck(Ctest("itest", 300, without=f"{SMOKE}|{NEED_MONITORING}"), scenarios, minutes=5),))
     # It has no latency limit, which two cores could miss beside a control plane.

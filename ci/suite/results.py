@@ -2,6 +2,7 @@
 
 import dataclasses
 import os
+import pathlib
 from collections.abc import Iterable
 from typing import Literal
 
@@ -21,8 +22,14 @@ class Result:
     output: str = ""  # the last lines of a failed command; a CI system may keep only the end of a log
     # The checks or assertions that did not pass, for ci/flaky.toml. Empty when the failure must not be excused.
     symptoms: list[str] = dataclasses.field(default_factory=list)
-    is_unsafe: bool = False  # a healthy scenario found a violation
-    has_started: bool = True  # False for a case that chamber did not run, as when it lacks a server
+    is_unsafe: bool = False  # a violation, a failed clean-up or a crash, which no second try may cancel
+    has_started: bool = True  # False for a case that lacks a server
+
+
+def results_folder() -> pathlib.Path:
+    """Has the last record of each part, and the logs and reports of its last run at night."""
+    caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
+    return pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber").absolute() / "test-results"
 
 
 def is_strict() -> bool:

@@ -14,14 +14,8 @@ from function_coverage import records
 from . import flaky
 from .needs import Need, output
 from .parts import Part
-from .results import Result, counted, counted_apart, has_failure, is_strict
+from .results import Result, counted, counted_apart, has_failure, is_strict, results_folder
 from .steps import Step
-
-
-def results_folder() -> pathlib.Path:
-    """Has the last record of each part, and the logs and reports of its last run at night."""
-    caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
-    return pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber").absolute() / "test-results"
 
 
 def head() -> str:

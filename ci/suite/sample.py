@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from . import catalogue, flaky
 from .needs import output
-from .results import Result
+from .results import Result, results_folder
 from .scenarios import Scenario
 from .steps import Ctest, ctest_cases
 
@@ -52,7 +52,7 @@ class Sample:
 
 
 def confirmed(case: Scenario, folder: pathlib.Path) -> Result:
-    """A failure counts when it repeats. Lost or wrong data counts at once."""
+    """A failure counts when it repeats. Lost or wrong data, a leak and a crash count at once."""
     first = flaky.set_apart(case.run(folder / "first")[-1])
     if first.status != "failed" or first.is_unsafe:
         return first
@@ -63,7 +63,10 @@ def confirmed(case: Scenario, folder: pathlib.Path) -> Result:
 
 @dataclasses.dataclass(frozen=True)
 class SpotCheck:
-    """Scenarios for half of the time, then tests. The commit's tree is the seed, so a rebase keeps the choice."""
+    """Scenarios for half of the time, then tests. The commit's tree is the seed.
+
+    What failed runs again until it passes, because the next commit would choose others.
+    """
     tests: Ctest
     cases: tuple[Scenario, ...] = dataclasses.field(repr=False)
     minutes: float
@@ -81,10 +84,19 @@ class SpotCheck:
         seed = int(output("git", "rev-parse", "HEAD^{tree}"), 16)
         for attempt in ("first", "second"):
             (folder / attempt).mkdir()
-        results = [confirmed(case, folder) for case in self.scenarios(seed)]
         tests = self.tests.chosen(ctest_cases(self.tests.preset))
+        if too_few := self.tests.too_few(tests):
+            return too_few
+        file = results_folder() / "spot-check-failures.txt"
+        failed = file.read_text().splitlines() if file.exists() else []
+        cases = dict.fromkeys([*(case for case in self.cases if str(case) in failed), *self.scenarios(seed)])
+        results = [confirmed(case, folder) for case in cases]
         random.Random(seed).shuffle(tests)
+        again = [test for test in tests if f"{self.tests.title()}: {test.name}" in failed]
         deadline = time.monotonic() + 30 * self.minutes
-        for test in itertools.takewhile(lambda _: time.monotonic() < deadline, tests):
-            results += map(flaky.set_apart, self.tests.run_cases([test], folder))  # ctest gives each its second try
+        others = itertools.takewhile(lambda _: time.monotonic() < deadline, (test for test in tests if test not in again))
+        for test in itertools.chain(again, others):
+            (own := folder / f"test-{test.number}").mkdir()
+            results += map(flaky.set_apart, self.tests.run_cases([test], own))  # ctest gives each its second try
+        file.write_text("".join(f"{result.name}\n" for result in results if result.status == "failed"))
         return results

@@ -13,6 +13,7 @@ from .steps import file_name, run_tests
 
 CPU_CHECK = "harness in time"
 LACKED_CPU = "inconclusive because of it: "
+LACKED_SERVER = "`chamber servers get "
 TIMED_OUT = 124  # the exit code of timeout(1)
 
 
@@ -27,6 +28,13 @@ def checks_that_lacked_cpu(report: dict[str, Any]) -> list[str]:
     return [line.removeprefix(LACKED_CPU) for line in lines if line.startswith(LACKED_CPU)]
 
 
+def is_unsafe(attempt: dict[str, Any], report: dict[str, Any] | None) -> bool:
+    """A violation, a failed clean-up or a crash of chamber. A broken variant's facts have no violations."""
+    if not report:
+        return any(line.startswith("signal ") for line in attempt["evidence"]) or bool(attempt["facts"]["violations"])
+    return bool(attempt["facts"]["violations"]) or not (report["run"].get("cleanup") or {}).get("ok")
+
+
 def result_of(case: dict[str, Any], out: pathlib.Path) -> Result:
     """For one case of the matrix whose output is in `out`."""
     attempts = case["attempts"]
@@ -34,18 +42,19 @@ def result_of(case: dict[str, Any], out: pathlib.Path) -> Result:
     status: Status = "passed" if case["status"] in ("passed", "known defect") else "failed"
     remark = f"{case['status']}: {case['why'] or '; '.join(attempt['why'] for attempt in attempts)}"
     symptoms = []
+    file = out / attempts[-1]["folder"] / "result.json" if attempts else None
+    report = json.loads(file.read_text()) if file and file.exists() else None
     if case["status"] == "passed":
         defects = attempts[-1]["facts"].get("known_defects", [])
         remark = " ".join(line for line in defects if "outside the affected versions" not in line)
     elif (case["status"] in ("failed", "inconclusive") and "broken" not in case["values"]
-          and not attempts[-1]["facts"]["violations"] and (file := out / attempts[-1]["folder"] / "result.json").exists()):
-        report = json.loads(file.read_text())
+          and not attempts[-1]["facts"]["violations"] and report):
         symptoms = [] if report["reasons"] else checks_not_passed(report)
         if symptoms and symptoms == checks_that_lacked_cpu(report):
             status = "inconclusive"
     return Result(status, case["id"], sum(attempt["seconds"] for attempt in attempts), remark, symptoms=symptoms,
-                  has_started=case["status"] != "not run",
-                  is_unsafe="broken" not in case["values"] and bool(attempts and attempts[-1]["facts"]["violations"]))
+                  has_started=not (case["status"] == "not run" and LACKED_SERVER in case["why"]),
+                  is_unsafe=bool(attempts) and is_unsafe(attempts[-1], report))
 
 
 @dataclasses.dataclass(frozen=True)

@@ -9,6 +9,7 @@ from unittest import mock
 from . import catalogue, flaky, sample
 from .results import Result, is_green
 from .scenarios import CPU_CHECK, LACKED_CPU, Matrix, Scenario, result_of
+from .steps import Ctest, CtestCase
 
 MISSED = "A known defect was not reproduced in this run on patroni 3.1.0"
 OUT = pathlib.Path("no-such-directory")
@@ -16,20 +17,27 @@ LATENCY, SAFETY = "latency vault.register p99", "linearizable vault.register"
 
 
 def case(status, *defects, system="healthy", violations=()):
-    attempt = {"why": "", "seconds": 1, "folder": ".", "facts": {"known_defects": defects, "violations": violations}}
+    attempt = {"why": "", "seconds": 1, "folder": ".", "evidence": [],
+               "facts": {"known_defects": defects, "violations": violations}}
     return {"id": "failover/vault-leader-killed", "status": status, "why": "", "values": [system], "attempts": [attempt]}
 
 
-def judged(status, checks, starved=(), reasons=(), **of_case):
+def judged(status, checks, starved=(), reasons=(), is_clean=True, **of_case):
     results = [{"check": CPU_CHECK, "judgement": "inconclusive" if starved else "pass",
                 "evidence": [LACKED_CPU + name for name in starved]},
                *({"check": name, "judgement": "fail" if status == "failed" else status} for name in checks)]
     with tempfile.TemporaryDirectory() as out:
-        pathlib.Path(out, "result.json").write_text(json.dumps({"reasons": reasons, "verdict": {"results": results}}))
+        report = {"reasons": reasons, "verdict": {"results": results}, "run": {"cleanup": {"ok": is_clean}}}
+        pathlib.Path(out, "result.json").write_text(json.dumps(report))
         return result_of(case(status, **of_case), pathlib.Path(out))
 
 
 class MatrixResults(unittest.TestCase):
+    def test_only_a_missing_server_excuses_a_case_that_did_not_run(self):
+        for why, is_excused in (("the server openbao is missing; `chamber servers get openbao` obtains it", True),
+                                ("it can't be run on local as it is written", False)):
+            self.assertEqual(result_of({**case("not run"), "why": why, "attempts": []}, OUT).has_started, not is_excused)
+
     def test_a_defect_that_must_show_fails_when_it_does_not(self):
         cases = [case("known defect", "A check of a known defect failed on patroni 3.1.0"), case("passed", MISSED),
                  case("passed", "The scenario passes on patroni 3.1.1, which is outside the affected versions")]
@@ -117,6 +125,37 @@ class SpotChecks(unittest.TestCase):
 
     def test_lost_data_gets_no_second_try(self):
         self.assertEqual(self.verdict_of(judged("failed", [SAFETY], violations=[SAFETY])), "failed")
+
+    def test_a_leak_and_a_crash_get_no_second_try(self):
+        self.assertEqual(self.verdict_of(judged("failed", [], reasons=["The clean-up failed."], is_clean=False)), "failed")
+        crashed = case("error")
+        crashed["attempts"][0]["evidence"] = ["signal 11 (Segmentation fault)"]
+        self.assertEqual(self.verdict_of(result_of(crashed, OUT)), "failed")
+        self.assertEqual(self.verdict_of(judged("failed", ["outage vault.register"]), Result("passed", "")), "passed")
+
+    def test_what_failed_runs_on_later_commits_until_it_passes(self):
+        cases = tuple(one for one in catalogue.cases() if one.substrate == "local")
+        tests = [CtestCase(number, f"T{number}", "itest") for number in range(3)]
+        broken = {str(cases[0]), "release-itest: T1"}
+
+        def outcome(name):
+            return Result("failed" if name in broken else "passed", name)
+
+        def names(minimum=3):  # without any time, the commit chooses nothing
+            with (tempfile.TemporaryDirectory() as out, mock.patch.object(sample, "results_folder", lambda: pathlib.Path(kept)),
+                  mock.patch.object(sample, "ctest_cases", lambda _: tests),
+                  mock.patch.object(Scenario, "run", lambda one, _: [outcome(str(one))]),
+                  mock.patch.object(Ctest, "run_cases", lambda _, chosen, __: [outcome(f"release-itest: {chosen[0].name}")])):
+                return {one.name for one in sample.SpotCheck(Ctest("itest", minimum), cases, 0).run(pathlib.Path(out))}
+
+        with tempfile.TemporaryDirectory() as kept:
+            pathlib.Path(kept, "spot-check-failures.txt").write_text("\n".join([*broken, "release-itest: T2"]))
+            self.assertEqual(names(), {*broken, "release-itest: T2"})
+            self.assertEqual(names(minimum=4), {"release-itest"})
+            self.assertEqual(names(), broken)
+            broken.clear()
+            self.assertEqual(len(names()), 2)
+            self.assertEqual(names(), set())
 
     def test_the_seed_alone_chooses_the_scenarios(self):
         check = sample.SpotCheck(None, tuple(one for one in catalogue.cases() if one.substrate == "local"), 5)

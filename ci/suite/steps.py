@@ -167,15 +167,20 @@ class Ctest:
             command += ["--repeat", "until-pass:2"]
         return command
 
+    def title(self) -> str:
+        return f"{self.preset}-{self.label}"
+
+    def too_few(self, chosen: list[CtestCase]) -> list[Result]:
+        if len(chosen) >= self.minimum:
+            return []
+        return [Result("failed", self.title(), remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
+
     def run(self, folder: pathlib.Path) -> list[Result]:
         chosen = self.chosen(ctest_cases(self.preset))
-        if len(chosen) < self.minimum:
-            return [Result("failed", f"{self.preset}-{self.label}",
-                           remark=f"{len(chosen)} tests were found, but there are at least {self.minimum}")]
-        return self.run_cases(chosen, folder)
+        return self.too_few(chosen) or self.run_cases(chosen, folder)
 
     def run_cases(self, chosen: list[CtestCase], folder: pathlib.Path) -> list[Result]:
-        title = f"{self.preset}-{self.label}"
+        title = self.title()
         junit, log = folder / f"{title}.xml", folder / f"{title}.txt"
         junit.unlink(missing_ok=True)
         run_logged(self.command(chosen, junit), log, TSAN_OPTIONS=f"{TSAN_OPTIONS} {os.environ.get('TSAN_OPTIONS', '')}")
