@@ -48,7 +48,7 @@ FAMILIES = {
     "failover": (("failover",), 3, 4),
     "seal": (("seal",), 1, 1),
     "rotation": (("rotation",), 1, 1),
-    "recovery": (("recovery",), 1, 1),
+    "recovery": (("recovery",), 2, 1),
     "runbooks": (("runbooks",), 1, 1),
     "deployment": (("deployment",), 1, 2),
     "latency": (("latency", "observability"), 1, 1),
