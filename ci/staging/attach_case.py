@@ -108,9 +108,10 @@ class Staging:
 
 @cache
 def shared_staging(kind: Callable[[ExitStack], Staging]) -> Staging:
-    resources = ExitStack()
-    atexit.register(resources.close)
-    return kind(resources)
+    with ExitStack() as resources:  # a cluster whose set-up failed must not run beside the next test's
+        staging = kind(resources)
+        atexit.register(resources.pop_all().close)
+    return staging
 
 
 class AttachCase(unittest.TestCase):

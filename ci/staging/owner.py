@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 
 from . import clients, faults, objects
 from .cluster import Cluster
-from .commands import eventually, require, run, side_by_side
+from .commands import StagingError, eventually, require, run, side_by_side
 from .platform.bystander import Bystander
 from .platform.component import Component
 from .platform.kms import Kms
@@ -51,7 +51,10 @@ class Owner:
             for part in parts:
                 if not part.directory.exists():
                     part.directory.mkdir(parents=True)
-                    part.install()
+                    try:
+                        part.install()
+                    except StagingError as error:
+                        raise StagingError(f"{error}\n{part.logs()}") from error
 
         # Vault exits if it can't resolve the key service, and would then wait for its back-off.
         self.cluster.kubectl("wait", "--for=condition=Available", "deployment/coredns", "-nkube-system", "--timeout=180s")

@@ -50,6 +50,11 @@ class Component(ABC):
     def pods(self) -> list[Pod]:
         return list_pods(self.cluster, self.namespace)
 
+    def logs(self) -> str:
+        """The last lines of each pod, for a failure's message."""
+        return "".join(self.cluster.kubectl("logs", pod.name, f"--namespace={self.namespace}", "--all-containers", "--prefix",
+                                            "--ignore-errors", "--tail=40") for pod in self.pods())
+
     def check_health(self) -> None:
         pods = self.pods()
         ready = [pod.name for pod in pods if pod.ready]
