@@ -1,6 +1,7 @@
 """Runs on a platform that chamber attaches to: python3 -m ci.staging.attach_itest [CLASS[.TEST]…]"""
 
 import json
+import re
 import unittest
 
 from .attach_case import AttachCase
@@ -9,7 +10,7 @@ from .owner import HOME
 
 SHIPPED = (
     "vault-step-down", "vault-leader-isolated", "vault-leader-isolated-inbound", "vault-leader-isolated-outbound",
-    "vault-leader-paused", "lossy-link", "slow-raft-link", "vault-leader-killed", "postgres-switchover",
+    "lossy-link", "slow-raft-link", "vault-leader-killed", "postgres-switchover",
     "postgres-primary-host-lost", "objectstore-node-lost", "thin-link-to-objectstore",
 )
 MATRIX = """\
@@ -25,6 +26,15 @@ class Scenarios(AttachCase):
             with self.subTest(name):
                 self.owner.await_healthy()
                 self.expect(self.start_run(name), 0)
+
+    def test_a_paused_leader_is_replaced_but_its_service_may_keep_it_too_long(self) -> None:
+        """It keeps the label `vault-active`, so new connections can reach it until its probe has failed twice, after 6 to 9 s."""
+        command = self.start_run("vault-leader-paused")
+        code = command.wait()
+        self.assertIn((code, re.findall(r"✗ fail +(\S+)", command.output)), ((0, []), (1, ["outage"])), command.output)
+        self.assertRegex(command.output, r"✓ pass +roles_changed")
+        if code == 1:
+            self.assertRegex(command.output, r"probes on a new connection: \d+ failed")
 
     def test_asynchronous_replication_needs_consent_and_fails(self) -> None:
         def set_synchronous(mode: bool) -> None:
