@@ -15,6 +15,7 @@
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/project.h"
+#include "scenarios/language/times/limit_scope.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -23,6 +24,10 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kSchemaCopies = ".schemas";
+constexpr const char* kStretchLines =
+    "# These times are written for chamber's fast timeouts. `stretch` lengthens the faults and the duration\n"
+    "# for slower servers. Remove it when you write times of your own.\n"
+    "stretch: true\n";
 
 // A new directory ignores itself in git: the copies are large, and differ with each version.
 Result<void> write_schema_copy(const fs::path& copy, const std::string& text) {
@@ -78,7 +83,10 @@ Result<int> start_scenario(const std::string& name, const std::string& from) {
   std::error_code error;
   if (fs::exists(file, error))
     return fail(ErrorKind::kInput, "{} is there already; choose another name", file.string());
-  const std::string text = CHAMBER_TRY(renamed(CHAMBER_TRY(document::read_text(other)), file));
+  std::string text = CHAMBER_TRY(renamed(CHAMBER_TRY(document::read_text(other)), file));
+  if (language::is_from_catalogue(document::Source::at(std::make_shared<const std::string>(other), 1, 1)) &&
+      text.find("\nstretch:") == std::string::npos)
+    text += kStretchLines;
   fs::create_directories(fs::absolute(file).parent_path(), error);
   if (error) return fail(ErrorKind::kInput, "making {}: {}", file.parent_path().string(), error.message());
   std::ofstream(file) << text;

@@ -83,19 +83,19 @@ Shape<std::string> version_text() {
       "a version", schema, [](const Node& node) { return short_text(node, kMostBytes); }, write_text);
 }
 
-Shape<std::string> label(std::string what) {
-  static constexpr std::size_t kLongest = 63;  // a DNS label (RFC 1035, 2.3.4)
-  const auto parse = [what](const Node& node) -> Parsed<std::string> {
+Shape<std::string> label(std::string what, bool digit_first) {
+  const auto parse = [what, digit_first](const Node& node) -> Parsed<std::string> {
     const std::string& name = node.text;
     const auto fits = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; };
-    const bool good = !name.empty() && name.size() <= kLongest && name.front() >= 'a' && name.front() <= 'z' &&
+    const bool good = !name.empty() && name.size() <= kLongestLabel && name.front() >= (digit_first ? '0' : 'a') &&
                       name.back() != '-' && std::all_of(name.begin(), name.end(), fits);
     if (good) return name;
     return tl::unexpected(
-        fmt::format("{} can't be {}; use lower-case letters, digits and \"-\", a letter first, at most {} characters",
-                    quote(name), what, kLongest));
+        fmt::format("{} can't be {}; use lower-case letters, digits and \"-\", a letter {}first, at most {} characters",
+                    quote(name), what, digit_first ? "or digit " : "", kLongestLabel));
   };
-  const Json schema = {{"type", "string"}, {"pattern", "^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$"}};
+  const Json schema = {{"type", "string"},
+                       {"pattern", fmt::format("^[a-z{}]([a-z0-9-]{{0,61}}[a-z0-9])?$", digit_first ? "0-9" : "")}};
   return scalar<std::string>(what, schema, parse, write_text);
 }
 

@@ -41,7 +41,8 @@ struct Bounds {
 // A number or a name.
 [[nodiscard]] Shape<std::string> port_text();
 // Lower-case letters, digits and `-`, beginning with a letter, at most 63: names of files, nodes, DNS labels.
-[[nodiscard]] Shape<std::string> label(std::string what);
+[[nodiscard]] Shape<std::string> label(std::string what, bool digit_first = false);
+inline constexpr std::size_t kLongestLabel = 63;  // RFC 1035, 2.3.4
 // true or false, as YAML 1.2 has them.
 [[nodiscard]] Shape<bool> flag();
 [[nodiscard]] Shape<std::int64_t> whole(Bounds<std::int64_t> bounds);

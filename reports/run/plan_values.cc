@@ -16,12 +16,18 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
   for (const language::FaultEntry& fault : plan.faults) {
     values.faults.try_emplace(values.faults.size(), fault.as ? **fault.as : "",
                               language::text_of(fault.parameters, "command"),
-                              language::text_of(fault.parameters, "undo"));
+                              language::text_of(fault.parameters, "undo"), *fault.kind, seconds(fault.longest()));
   }
   values.setup_text = language::setup_text(plan.stack, language::standard_vocabulary());
   values.tuning_note = language::tuning_note(plan.stack);
+  values.is_stretched = plan.stretch && plan.stretch->factor > 1;
   values.stretch_note = language::stretch_note(plan);
   values.scaled_limits_note = language::scaled_limits_note(plan);
+  for (const language::ResolvedComponent& component : plan.stack.components) {
+    const language::ComponentSpec* const spec = language::standard_vocabulary().component(component.name);
+    if (spec != nullptr && spec->timing && *component.nodes > 1)
+      values.failover_s[component.name] = seconds(spec->timing->times(component.settings).whole);
+  }
   for (const auto& [component, cycle] : plan.cycles)
     values.cycles.push_back({seconds(cycle.period), seconds(cycle.longest), cycle.about});
   return values;

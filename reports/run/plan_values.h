@@ -21,6 +21,9 @@ struct PlanValues {
   };
   std::vector<Cycle> cycles = {};
 
+  std::map<std::string, double> failover_s = {};  // by component, with the stack's settings
+  bool is_stretched = false;
+
   std::string setup_text = {};  // scenarios/language/tuning/tuning.h
   std::string tuning_note = {};
 
@@ -29,6 +32,8 @@ struct PlanValues {
     std::string as;
     std::string command;
     std::string undo;
+    std::string kind = {};
+    double length_s = 0;  // its `for`
   };
   std::map<std::size_t, Fault> faults = {};  // by the index that the history has
 

@@ -14,6 +14,7 @@
 #include "harness/document/parse.h"
 #include "harness/document/yaml_name.h"
 #include "scenarios/language/stack.h"
+#include "scenarios/language/times/limit_scope.h"
 
 namespace chamber::language {
 namespace {
@@ -25,6 +26,7 @@ using document::Node;
 using document::quote;
 
 constexpr const char* kExtends = "extends";
+constexpr const char* kStretch = "stretch";
 
 // A file, and which of the folders it was found in.
 struct Found {
@@ -43,6 +45,8 @@ class Extension {
 
   // `asks` is the file that `root` is of.
   void apply(Node& root, const Found& asks) {
+    if (root.kind == Node::Kind::kMap && root.find(kStretch) == nullptr && is_from_catalogue(root.source))
+      root.entries.push_back({kStretch, root.source, Node::scalar("true", root.source)});
     const Node* const named = root.find(kExtends);
     if (named == nullptr) return;
     if (named->kind != Node::Kind::kScalar) {
@@ -63,7 +67,7 @@ class Extension {
         return entry.key == "name" || entry.key == "about" || entry.key == "fails_when" || entry.key == kExtends;
       });
       drop_checks_of_replaced_loads(root, *other);
-      drop_limits_of_replaced_faults(root, *other);
+      drop_keys_of_replaced_faults(root, *other);
       put_under(root, *std::move(other));
     }
     under_way_.pop_back();
@@ -152,10 +156,12 @@ class Extension {
     if (!kept.empty()) checks->items = std::move(kept);
   }
 
-  // `total`, `times` and `before` describe one list of faults, and mean nothing for another.
-  static void drop_limits_of_replaced_faults(const Node& upper, Node& lower) {
+  // `stretch`, `total`, `times` and `before` describe one list of faults, and mean nothing for another.
+  static void drop_keys_of_replaced_faults(const Node& upper, Node& lower) {
+    if (upper.find("faults") == nullptr && upper.find("steps") == nullptr) return;
+    std::erase_if(lower.entries, [](const Entry& entry) { return entry.key == kStretch; });
     Node* const checks = lower.find("checks");
-    if ((upper.find("faults") == nullptr && upper.find("steps") == nullptr) || checks == nullptr) return;
+    if (checks == nullptr) return;
     std::erase_if(checks->items, [](const Node& check) { return check.find("before") != nullptr; });
     for (Node& check : checks->items) {
       std::erase_if(check.entries, [](const Entry& entry) { return entry.key == "total" || entry.key == "times"; });

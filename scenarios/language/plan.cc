@@ -437,6 +437,7 @@ Result<Plan> make_plan(const PlanRequest& request, const Reader& reader) {
             .is_broken = request.variant == Variant::kBroken,
             .skip_invariants = std::move(scenario.skip_invariants),
             .known_defects = std::move(scenario.known_defects),
+            .stretches = *scenario.stretch,
             .shift = scenario.shift,
             .setup = std::move(scenario.setup),
             .directories = std::move(scenario.directories),

@@ -46,6 +46,7 @@ struct Plan {
   bool is_broken = false;               // this is that variant: fails_when->checks must fail
   std::vector<SkippedInvariant> skip_invariants = {};
   std::vector<KnownDefect> known_defects = {};
+  bool stretches = false;  // the scenario's `stretch`. It is not stored, because a stored plan has its final times
   std::optional<Stretch> stretch = {};
   std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
   std::optional<Duration> shifted_by = {};                  // already part of the faults' times and the duration

@@ -9,6 +9,7 @@
 #include "harness/check/verdict.h"
 #include "harness/document/near_words.h"
 #include "harness/document/parse.h"
+#include "harness/net/auth/sha256.h"
 #include "scenarios/language/deferred_shape.h"
 #include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/extends.h"
@@ -225,7 +226,11 @@ void name_by_file(Node& root, const std::string& file_name) {
     if (!fits && !name.empty() && name.back() != '-') name += '-';
   }
   if (name.ends_with('-')) name.pop_back();
-  if (name.empty()) return;
+  if (file_name.empty()) return;
+  if (name.empty() || name.size() > document::kLongestLabel) {
+    const std::string digest = text::hex(sha256_digest(file_name)).substr(0, 8);
+    name = (name.empty() ? "scenario" : name.substr(0, document::kLongestLabel - digest.size() - 1)) + "-" + digest;
+  }
   const document::Source place = document::Source::said("the file's name");
   root.entries.push_back({"name", place, Node::scalar(std::move(name), place)});
 }
@@ -346,7 +351,7 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary, const Shape<StackEn
   const Shape<NameMap> names =
       document::map_of(document::text(253), document::located(document::text()), "a map of names");
   return Object<Scenario>("a scenario")
-      .required("name", &Scenario::name, document::label("a scenario's name"),
+      .required("name", &Scenario::name, document::label("a scenario's name", /*digit_first=*/true),
                 "The name in results. The default is the file's name.")
       .required("about", &Scenario::about, document::text(), "The guarantee that the scenario tests, in one sentence.")
       .optional("extends", &Scenario::extends, document::text(200),
@@ -373,6 +378,9 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary, const Shape<StackEn
       .optional("shift", &Scenario::shift, document::percentage(),
                 "Delays the faults and the end of the load by this share of the failure detection cycle, such as "
                 "Patroni's loop_wait.")
+      .optional("stretch", &Scenario::stretch, document::flag(),
+                "The times of the faults and the duration are written for chamber's fast timeouts, and grow with "
+                "slower servers. Built-in scenarios have it.")
       .optional("within_tolerance", &Scenario::within_tolerance, document::flag(),
                 "A fault waits until its component has fewer affected nodes than it tolerates. A fault that cannot "
                 "start before its end time is skipped and reported.")

@@ -154,6 +154,7 @@ struct Scenario {
   std::vector<SkippedInvariant> skip_invariants;
   std::vector<KnownDefect> known_defects;
   std::optional<Located<document::Percentage>> shift = {};  // see times/shift.h
+  Located<bool> stretch{false};                             // see times/stretch.h
   std::vector<SetupEntry> setup = {};
   std::vector<Located<std::string>> directories = {};
   std::vector<WrittenStep> steps = {};  // a Reader also puts them in front of `faults`

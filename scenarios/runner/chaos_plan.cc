@@ -133,9 +133,10 @@ Result<ChaosPlan> make_chaos_plan(const ChaosPlanRequest& request, const languag
   const std::string name = fmt::format("chaos-{}", to_string(request.profile));
   language::PlanRequest asked{
       .file = "chaos/" + name + ".yaml",
-      .text = fmt::format("name: {}\nabout: Faults drawn at random, within what the stack "
-                          "tolerates, break no promise.\nextends: {}\nwithin_tolerance: true\nfaults: []\n",
-                          name, request.base),
+      .text =
+          fmt::format("name: {}\nabout: Faults drawn at random, within what the stack "
+                      "tolerates, break no promise.\nextends: {}\nwithin_tolerance: true\nstretch: true\nfaults: []\n",
+                      name, request.base),
       .overrides = {},
       .scenarios = request.scenarios};
   // A base may have a valid stack only with its overrides.

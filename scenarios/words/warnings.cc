@@ -36,9 +36,10 @@ std::string short_fault_warning(const FaultEntry& fault, const Plan& plan) {
   if (is_built_in || std::ranges::any_of(plan.faults, is_long_enough)) return {};
   return fmt::format(
       "{}: {} lasts {}, so it may end before the failover that `roles_changed` expects: {}; write a "
-      "`for` of at least {}, and a `duration` that has room for it",
+      "`for` of at least {}, and a `duration` that has room for it{}",
       fault.length->source.text(), fault.name(), document::to_text(**fault.length), times.about,
-      document::to_text(Duration(std::chrono::ceil<std::chrono::seconds>(times.whole))));
+      document::to_text(Duration(std::chrono::ceil<std::chrono::seconds>(times.whole))),
+      plan.stretches ? "" : "; or `stretch: true`, if the times are written for chamber's fast timeouts");
 }
 
 bool looks_like_pattern(const std::string& text) {

@@ -186,7 +186,7 @@ Node component_keys(const language::ResolvedComponent& component, Base& base) {
     const bool is_tuned_version =
         language::is_tuned(setting.source) && std::ranges::count(spec.version_settings, name) > 0;
     if (language::is_current_version(setting.source) || is_tuned_version) set_key(keys, name, to_text(*setting));
-    // A timeout that only follows from the version would stretch the trial's times again.
+    // The trial's times are written for this timeout, which only follows from the version.
     if (!setting.source.is_default() && keys.find(name) == nullptr && spec.timing &&
         std::ranges::count(spec.timing->settings, name) > 0)
       set_key(keys, name, to_text(*setting));

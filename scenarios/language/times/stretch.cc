@@ -108,7 +108,8 @@ Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary&
   const SlowerComponent& slowest = slower.front();
   std::vector<FixedLimit> limits = fixed_limits_of(plan);
   const bool has_own_limit = !std::ranges::all_of(limits, &FixedLimit::is_built_in);
-  const bool faults_grow = !has_own_limit || std::ranges::count(plan.checks, "roles_changed", &CheckEntry::kind) > 0;
+  const bool faults_grow =
+      plan.stretches && (!has_own_limit || std::ranges::count(plan.checks, "roles_changed", &CheckEntry::kind) > 0);
 
   Stretch stretch = plan.stretch.value_or(Stretch{});
   stretch.limits.clear();
@@ -125,6 +126,9 @@ Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary&
     lengthen_faults(plan, slowest.factor / stretch.factor, slowest.why);
     stretch.factor = slowest.factor;
     stretch.why = slowest.why + (has_own_limit ? "; your own limits stay as written" : "");
+  } else if (!plan.stretches) {
+    if (stretch.limits.empty()) return plan;
+    stretch.why = slowest.why + ", but the scenario has no `stretch: true`";
   } else if (stretch.factor <= 1) {
     stretch.why = slowest.why +
                   ", but without `roles_changed` your own limits may include the length of a fault. A fault may "
@@ -137,7 +141,7 @@ Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary&
 Plan outlasting(Plan plan, Duration outage) {
   constexpr std::chrono::seconds kServedAgain{10};
   for (const FaultEntry& fault : plan.faults) {
-    if (fault.follows_steps()) continue;  // the load waits for the recovery
+    if (!plan.stretches || fault.follows_steps()) continue;  // after steps, the load waits for the recovery
     const Duration needed = std::chrono::ceil<std::chrono::seconds>(fault.latest_start() + outage) + kServedAgain;
     if (needed > *plan.duration)
       plan.duration = {needed, document::Source::said("to outlast an outage of " + human(outage))};
@@ -162,7 +166,7 @@ Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& 
     if (factor <= 1) continue;
     if (const std::string why = why_times_stay(plan, spec, settings); why.empty()) {
       slower.push_back({spec.name, factor, real.about});
-    } else {
+    } else if (plan.stretches) {
       plan.stretch = Stretch{
           1, fmt::format("{}. Now {}, so a fault that must cause a failover needs a `for` of at least {}", why,
                          real.about, document::to_text(Duration(std::chrono::ceil<std::chrono::seconds>(real.whole))))};

@@ -14,12 +14,12 @@ struct SlowerComponent {
   std::string why;
 };
 
-// Applies "Time scaling" of harness/docs/reference/scenario.md. Fault times and the duration follow the slowest
-// component that a fault concerns. A built-in limit follows the failover or the fault that it contains, and a user's
-// limit never changes. Factors count from the written times, so two calls do not multiply.
+// Applies "Time scaling" of harness/docs/reference/scenario.md. With Plan::stretches, fault times and the duration
+// follow the slowest component that a fault concerns. A built-in limit follows the failover or the fault that it
+// contains, and a user's limit never changes. Factors count from the written times, so two calls do not multiply.
 [[nodiscard]] Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary& vocabulary);
 
-// Lengthens the load, if necessary, so that it sees the end of an outage that starts with the last fault.
+// With Plan::stretches, lengthens the load so that it sees the end of an outage that starts with the last fault.
 [[nodiscard]] Plan outlasting(Plan plan, Duration outage);
 
 // Whether a fault depends on a component whose failover timeouts are longer than chamber's defaults.

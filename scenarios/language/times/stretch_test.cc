@@ -17,6 +17,7 @@ TEST(Stretch, TimesOfFaultsAndTheWholeAreLonger) {
   const language::PlanRequest request{.file = "x.yaml", .text = R"(
 name: x
 about: A leader is lost.
+stretch: true
 stack: {vault: 3}
 load: [{workload: vault.register, rate: 50/s, timeout: 2s}]
 faults:
@@ -63,7 +64,7 @@ Result<language::Plan> failover_plan(const std::string& name, std::vector<std::s
 language::Plan plan_with_stack(const std::string& stack, std::vector<std::string> overrides,
                                const std::string& target = "postgres.primary") {
   const std::string text =
-      "{name: x, about: A node is lost., stack: {" + stack +
+      "{name: x, about: A node is lost., stretch: true, stack: {" + stack +
       "}, load: [{workload: postgres.append, rate: 5/s}], faults: [{at: 2s, do: kill, target: " + target +
       ", for: 10s}], duration: 20s, checks: [{no_lost_acks: postgres.append}]}";
   return language::make_plan({.file = "x.yaml", .text = text, .overrides = std::move(overrides)},
@@ -107,6 +108,29 @@ TEST(Stretch, FollowsTheTimeoutThatGrewMost) {
   EXPECT_FALSE(plan_with_stack("postgres: 3, vault: 3", {kPatroni4}, "vault.leader").stretch);
 }
 
+TEST(Stretch, TheUsersTimesStayAsWritten) {
+  const language::Plan plan = plan_with_stack("postgres: 3", {kPatroni4, "stretch=false"});
+  EXPECT_EQ(fault_seconds(plan), 10);
+  EXPECT_EQ(fault_seconds(on_platform(plan, {{"postgres", 4, "a platform"}})), 10);
+  EXPECT_EQ(seconds(*outlasting(plan, std::chrono::seconds(200)).duration), 20);
+}
+
+TEST(Stretch, AFileInheritsItUnlessItHasItsOwnFaults) {
+  const auto catalogue = language::Catalogue::open().value();
+  const auto stretches = [&](const std::string& more) {
+    language::PlanRequest request = catalogue.request("failover/vault-leader-killed").value();
+    request.file = "01-mine.yaml";
+    request.text = "about: Mine.\nextends: failover/vault-leader-killed\n" + more;
+    const language::Plan plan = language::make_plan(request, language::standard_vocabulary()).value();
+    EXPECT_EQ(*plan.name, "01-mine");
+    return plan.stretches;
+  };
+  const std::string faults = "faults: [{at: 2s, do: kill, target: vault.leader, for: 2s}]\n";
+  EXPECT_TRUE(stretches(""));
+  EXPECT_FALSE(stretches(faults));
+  EXPECT_TRUE(stretches(faults + "stretch: true\n"));
+}
+
 TEST(Stretch, TimesThatWereWrittenForATimeoutStay) {
   for (const char* const stack : {"postgres: {nodes: 3, ttl: 20s}", "postgres: {nodes: 3, patroni_config: {ttl: 30}}"})
     EXPECT_FALSE(plan_with_stack(stack, {kPatroni4}).stretch) << stack;
@@ -126,6 +150,7 @@ TEST(Stretch, ATeamsOwnLimitIsNotLoosened) {
     const std::string text = std::string(R"(
 name: x
 about: The RTO is 15 s.
+stretch: true
 stack: {postgres: {nodes: 3, patroni: 4.1.5}}
 load: [{workload: postgres.append, rate: 5/s}]
 faults: [{at: 2s, do: kill, target: postgres.primary, for: 10s}]

@@ -7,6 +7,7 @@ load:
 faults:
   - {at: 2s, do: kill, target: vault.leader, for: 4s}
 duration: 12s
+stretch: true  # the times are written for chamber's fast timeouts, and grow with slower servers
 checks:
   - {linearizable: vault.register}
   - {linearizable: kv.register}
