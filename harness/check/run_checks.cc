@@ -195,7 +195,12 @@ Verdict run_checks(const History& history, std::span<const Check> checks) {
     if (!steady) doubt(results.back());
   }
   results.insert(results.begin() + 1, excuses.facts());
-  return Verdict::of(std::move(results));
+  Verdict verdict = Verdict::of(std::move(results));
+  for (const Check& check : checks) {
+    LossList list = check.losses ? check.losses(history, verdict.results) : LossList();
+    if (list.rpo_s || !list.losses.empty()) verdict.losses.push_back(std::move(list));
+  }
+  return verdict;
 }
 
 }  // namespace chamber

@@ -29,6 +29,8 @@ struct Check {
   std::function<bool(const History&)> applies = {};
   // How much a period without CPU can add to the time that it measures, beyond the length of that period.
   Duration added_by_stall = {};
+  // One check of each workload has this, for Verdict::losses. It is called after all checks, with their results.
+  std::function<LossList(const History&, const std::vector<CheckResult>&)> losses = {};
 };
 
 // In order. A check that throws is inconclusive with what it threw; so is an empty list. That the history is complete

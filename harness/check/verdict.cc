@@ -226,15 +226,44 @@ doc::Shape<Judgement> judgement_shape() {
                                                 {"inconclusive", Judgement::kInconclusive, "Never a pass."}});
 }
 
+void Verdict::add(CheckResult result, std::size_t at) {
+  results.insert(results.begin() + static_cast<std::ptrdiff_t>(std::min(at, results.size())), std::move(result));
+  overall = of(results).overall;
+}
+
+LossList Verdict::losses_of(const std::string& workload) const {
+  const auto found = std::ranges::find(losses, workload, &LossList::workload);
+  return found == losses.end() ? LossList{workload} : *found;
+}
+
+doc::Shape<std::vector<Loss>> losses_shape() {
+  return doc::many<Loss>(
+      doc::Object<Loss>("a loss")
+          .required("cause", &Loss::cause, doc::any_text(), "The fault or step; empty if none explains it.")
+          .required("count", &Loss::count, doc::count<std::uint64_t>(), "The acknowledged writes that are gone.")
+          .required("from_s", &Loss::from_s, doc::any_number(), "When the oldest of them was acknowledged.")
+          .required("length_s", &Loss::length_s, doc::any_number(), "The figure that an RPO limits.")
+          .optional("limit_s", &Loss::limit_s, doc::any_number(), "From `lost_since` or `rpo`.")
+          .required("is_restore", &Loss::is_restore, doc::flag(), "A restore took them back on purpose."));
+}
+
 const doc::Shape<Verdict>& verdict_shape() {
-  static const doc::Shape<Verdict> kShape =
-      doc::Object<Verdict>("a verdict")
-          .required("overall", &Verdict::overall, judgement_shape(), "")
-          .required("results", &Verdict::results, doc::many(result_shape()), "")
-          .rule([](const Verdict& verdict, const doc::Node& node, doc::Mistakes& mistakes) {
-            if (Verdict::of(verdict.results).overall == verdict.overall) return;
-            mistakes.add(node.source, "the verdict's \"overall\" does not follow from its results");
-          });
+  static const doc::Shape<Verdict> kShape = [] {
+    const doc::Shape<LossList> list = doc::Object<LossList>("the losses of a workload")
+                                          .required("workload", &LossList::workload, doc::any_text(), "")
+                                          .optional("rpo_s", &LossList::rpo_s, doc::any_number(), "The stack's `rpo`.")
+                                          .required("losses", &LossList::losses, losses_shape(), "");
+    doc::Object<Verdict> object("a verdict");
+    object.required("overall", &Verdict::overall, judgement_shape(), "")
+        .required("results", &Verdict::results, doc::many(result_shape()), "")
+        .rule([](const Verdict& verdict, const doc::Node& node, doc::Mistakes& mistakes) {
+          if (Verdict::of(verdict.results).overall == verdict.overall) return;
+          mistakes.add(node.source, "the verdict's \"overall\" does not follow from its results");
+        });
+    doc::add_unless_empty(object, "losses", &Verdict::losses, doc::many(list),
+                          "Of each workload with a loss or an RPO.");
+    return object.shape();
+  }();
   return kShape;
 }
 

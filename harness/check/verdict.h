@@ -109,15 +109,40 @@ struct CheckResult {
   [[nodiscard]] const Violation* violation(ViolationClass type) const;
 };
 
+// The acknowledged writes that one fault lost, or that one restore took back: harness/check/allowed_loss/losses.h.
+struct Loss {
+  std::string cause = {};  // the fault; empty: none explains it
+  std::uint64_t count = 0;
+  double from_s = 0;                   // the oldest acknowledgement, on the run's clock
+  double length_s = 0;                 // the figure that an RPO limits
+  std::optional<double> limit_s = {};  // that the scenario gives this fault
+  bool is_restore = false;
+
+  [[nodiscard]] bool is_covered() const { return is_restore || (limit_s && length_s <= *limit_s); }
+};
+
+struct LossList {
+  std::string workload;
+  std::optional<double> rpo_s = {};  // of the stack
+  std::vector<Loss> losses = {};
+};
+
 struct Verdict {
   Judgement overall = Judgement::kInconclusive;
   std::vector<CheckResult> results;
+  std::vector<LossList> losses = {};  // of the workloads that have a loss or an RPO; none before 0.10.0
+
+  // With one more result, at this place or last.
+  void add(CheckResult result, std::size_t at = SIZE_MAX);
+  // Empty if it has none.
+  [[nodiscard]] LossList losses_of(const std::string& workload) const;
 
   // fail if any fails; else inconclusive if any is, or if there are none; else pass.
   [[nodiscard]] static Verdict of(std::vector<CheckResult> results);
 };
 
 [[nodiscard]] document::Shape<Judgement> judgement_shape();
+[[nodiscard]] document::Shape<std::vector<Loss>> losses_shape();
 [[nodiscard]] const document::Shape<Verdict>& verdict_shape();
 [[nodiscard]] nlohmann::json to_json(const Verdict& verdict);
 [[nodiscard]] Result<Verdict> verdict_from_json(const nlohmann::json& object);

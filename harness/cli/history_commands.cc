@@ -92,9 +92,9 @@ Result<int> judge_run(const JudgeCommandOptions& options) {
   const History history = CHAMBER_TRY(load_history(options.path / kHistoryFile));
   Verdict again = run_checks(history, checks);
   for (CheckResult& result : report.verdict.results) {
-    if (result.kind().has(CheckKind::kNotInHistory)) again.results.push_back(std::move(result));
+    if (result.kind().has(CheckKind::kNotInHistory)) again.add(std::move(result));
   }
-  report.verdict = Verdict::of(std::move(again.results));
+  report.verdict = std::move(again);
   add_history(history, options.path, report);  // what it shows depends on the verdict
   if (!options.html.empty()) {
     report.logs = logs_of_failure(options.path, report);

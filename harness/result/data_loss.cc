@@ -65,7 +65,8 @@ DataLoss data_loss(const Verdict& verdict, const std::string& subject) {
     return found == checks.end() ? nullptr : *found;
   };
   DataLoss loss = gravest_loss(subject, checks);
-  if (loss.state == LossState::kRolledBack) {
+  const std::vector<Loss> measured = verdict.losses_of(subject).losses;
+  if (loss.state == LossState::kRolledBack && measured.empty()) {
     // A check that looked at another step has not seen the rollback.
     const std::string& restore = loss.checks.front()->rolled_back_by;
     const CheckResult* const counted = first_that([&restore](const CheckResult& check) {
@@ -93,12 +94,16 @@ DataLoss data_loss(const Verdict& verdict, const std::string& subject) {
     if (down != nullptr && std::ranges::none_of(loss.checks, counts)) loss = {subject, LossState::kUnknown, {}, {down}};
   }
   if (loss.state == LossState::kNone) loss.writes = 0;
+  if (loss.state >= LossState::kRolledBack) loss.losses = measured;
   if (loss.state != LossState::kLost) return loss;
   // Several checks find the same loss. Of equal counts, that of no_lost_acks comes with a total.
   std::ranges::stable_sort(loss.checks, std::greater(), [](const CheckResult* check) {
     return std::pair(lost_count(*check), check->is("no_lost_acks"));
   });
-  if (const std::uint64_t count = lost_count(*loss.checks.front()); count > 0) loss.writes = count;
+  std::uint64_t listed = 0;
+  for (const Loss& one : measured) listed += one.count;
+  // A check may know more than reads of values show, such as that an object is denied.
+  if (const std::uint64_t count = std::max(listed, lost_count(*loss.checks.front())); count > 0) loss.writes = count;
   return loss;
 }
 

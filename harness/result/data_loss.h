@@ -25,6 +25,7 @@ struct DataLoss {
   std::optional<std::uint64_t> writes = {};  // 0 with kNone; with kLost, unless the verdict is from before 0.7.0
   // The checks that the state follows from. They point into the verdict. With kLost, the highest count is first.
   std::vector<const CheckResult*> checks = {};
+  std::vector<Loss> losses = {};  // as far as they were measured
 };
 
 [[nodiscard]] DataLoss data_loss(const Verdict& verdict, const std::string& subject);

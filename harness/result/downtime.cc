@@ -12,7 +12,9 @@ Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload) {
                 .ended = std::ranges::all_of(workload.outages, &OutageSpan::recovered),
                 .lost_writes = loss.writes,
                 .data_loss = loss.state,
-                .at_least_because = workload.at_least_because()};
+                .at_least_because = workload.at_least_because(),
+                .losses = loss.losses,
+                .rpo_s = verdict.losses_of(workload.name).rpo_s};
   if (const OutageSpan* const longest = longest_outage(workload); longest != nullptr && longest->length_s() > 0) {
     down.seconds = longest->length_s();
     for (const OutagePart& part : longest->parts)
@@ -41,8 +43,8 @@ document::Shape<DowntimePart> downtime_part_shape() {
 
 document::Shape<Downtime> downtime_shape() {
   using D = Downtime;
-  return document::Object<D>("a downtime")
-      .required("workload", &D::workload, document::any_text(), "")
+  document::Object<D> object("a downtime");
+  object.required("workload", &D::workload, document::any_text(), "")
       .required("seconds", &D::seconds, document::amount(), "The longest outage.")
       .required("ended", &D::ended, document::flag(), "false: the load ended first, so seconds is a lower bound.")
       .optional("limit_s", &D::limit_s, document::amount(), "")
@@ -51,7 +53,10 @@ document::Shape<Downtime> downtime_shape() {
       .optional("lost_writes", &D::lost_writes, document::count<std::uint64_t>(), "Absent: no check could tell.")
       .optional("data_loss", &D::data_loss, loss_state_shape(), "")
       .optional("at_least_because", &D::at_least_because, document::any_text(),
-                "Not empty: why seconds is a lower bound.");
+                "Not empty: why seconds is a lower bound.")
+      .optional("rpo_s", &D::rpo_s, document::amount(), "The stack's `rpo`.");
+  document::add_unless_empty(object, "losses", &D::losses, losses_shape(), "Each loss or rollback.");
+  return object;
 }
 
 }  // namespace chamber

@@ -27,6 +27,8 @@ struct Downtime {
   std::optional<std::uint64_t> lost_writes = {};  // none: no check could tell
   std::optional<LossState> data_loss = {};        // none: the result is from before 0.8.0
   std::string at_least_because = {};              // see OutageSpan
+  std::vector<Loss> losses = {};
+  std::optional<double> rpo_s = {};  // of the stack
 };
 
 [[nodiscard]] Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload);

@@ -110,7 +110,8 @@ RunRecord record_of(const ArtifactRequest& request) {
     if (how != nullptr) mark_broken(record.engines.back(), document::to_text(how->value));
   }
   record.engines.push_back(harness_engine(*plan.broken));
-  record.changed_defaults = changed_defaults_of(request.platform.nodes_so_far(), request.platform.stack().is_fast);
+  record.changed_defaults = changed_defaults_of(request.platform.nodes_so_far(), request.platform.stack().is_fast,
+                                                request.platform.substrate().pods() != nullptr);
   record.bring_up = bring_up_of(request.platform.timings());
   for (const FaultOutcome& fault : request.outcome.faults) {
     record.faults.push_back({fault.name, fault.resolved, fault.proof, seconds(fault.time_to_live)});
@@ -193,10 +194,9 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
   return result;
 }
 
-Verdict with(const Verdict& verdict, CheckResult more) {
-  std::vector<CheckResult> results = verdict.results;
-  results.push_back(std::move(more));
-  return Verdict::of(std::move(results));
+Verdict with(Verdict verdict, CheckResult more) {
+  verdict.add(std::move(more));
+  return verdict;
 }
 
 }  // namespace

@@ -67,6 +67,10 @@ std::string data_loss_line(const CheckResult& check, const DataLoss& loss) {
   if (shows_damage || (decides && loss.state == LossState::kLost) || check.kind().has(CheckKind::kLimitsLoss))
     return finding;
   if (loss.state != LossState::kRolledBack || &check != loss.checks.front()) return "";
+  if (!loss.losses.empty()) {
+    const Loss longest = std::ranges::max(loss.losses, {}, &Loss::length_s);
+    return fmt::format("{}: {:.1f} s were rolled back by {}", loss.subject, longest.length_s, longest.cause);
+  }
   return fmt::format("{}: rolled back by {}; those writes were not counted", loss.subject, check.rolled_back_by);
 }
 

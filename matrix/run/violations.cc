@@ -68,7 +68,8 @@ bool is_beyond_rpo(const DataLoss& loss) {
   };
   const auto fails = [](const CheckResult* check) { return check->judgement == Judgement::kFail; };
   return loss.state == LossState::kLost &&
-         (std::ranges::none_of(loss.checks, accepts) || std::ranges::any_of(loss.checks, fails));
+         (std::ranges::none_of(loss.checks, accepts) || !std::ranges::all_of(loss.losses, &Loss::is_covered) ||
+          std::ranges::any_of(loss.checks, fails));
 }
 
 std::vector<std::string> unaccepted_losses(const Facts& facts) {

@@ -7,8 +7,10 @@
 
 #include "harness/base/text.h"
 #include "harness/check/steps/steps_succeeded.h"
+#include "harness/result/data_loss.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/diagnosis.h"
+#include "reports/answer/no_failover.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/steps.h"
 #include "reports/answer/symptoms.h"
@@ -55,8 +57,13 @@ std::string lower_bound_sentence(const Report& report) {
 
 std::string data_sentences(const Verdict& verdict, const std::string& headline) {
   std::string text;
-  for (const Symptom& loss : losses_of(verdict))
-    add_sentence(text, loss_details(loss, headline.find(loss.text) != std::string::npos));
+  for (const DataLoss& loss : data_loss(verdict)) {
+    if (!loss.losses.empty()) add_sentence(text, fmt::format("{} lost {}.", loss.subject, losses_text(loss.losses)));
+  }
+  for (const Symptom& loss : losses_of(verdict)) {
+    if (verdict.losses_of(loss.check->subject()).losses.empty() || !loss.check->not_enforced.empty())
+      add_sentence(text, loss_details(loss, headline.find(loss.text) != std::string::npos));
+  }
   std::vector<std::string> found;
   for (const Symptom& symptom : symptoms_of(verdict)) {
     if (symptom.is_of_data() && !is_counted_loss(symptom) && headline.find(symptom.text) == std::string::npos)
@@ -204,6 +211,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   for (const std::string& reason : conclusion.reasons) add("Problem", reason);
   add("Overload", report.overload);
   add("Test", test);
+  add("No failover", no_failover_sentences(report));
   const std::string further = further_failures(report.verdict, answer.headline, !step.sentence.empty());
   add("Downtime", downtime_sentences(report, answer.headline + further));
   add("Steps", step_sentences(report));

@@ -75,6 +75,19 @@ TEST(Answer, SaysThatAFaultHitOnlyOneProgram) {
   EXPECT_THAT(answer_line(report, "Test"), HasSubstr("The pause was limited to patroni."));
 }
 
+TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
+  Report report = judged_report(test_slow_history(), {});
+  report.plan.failover_s["postgres"] = 52;
+  report.plan.faults[0] = {.kind = "kill", .length_s = 10};
+  FaultSpan& fault = report.timeline.faults.emplace_back();
+  std::tie(fault.kind, fault.start_s, fault.end_s, fault.proved) = std::tuple("kill", 2, 12, true);
+  fault.nodes = {"postgres-0"};
+  report.timeline.roles = {{.role = "postgres.primary", .holder = "postgres-0", .start_s = 0, .end_s = 30}};
+  EXPECT_THAT(answer_line(report, "No failover"), AllOf(HasSubstr("`for` of 52s"), HasSubstr("`stretch: true`")));
+  report.timeline.roles.push_back({.role = "postgres.primary", .holder = "postgres-1", .start_s = 8, .end_s = 30});
+  EXPECT_EQ(answer_line(report, "No failover"), "");
+}
+
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
 History appends_with(int lost, int doubled) {
   History history = test_slow_history();

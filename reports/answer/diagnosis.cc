@@ -16,6 +16,7 @@
 #include "reports/format/figures.h"
 #include "reports/outage/advice.h"
 #include "reports/run/known_defects.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -77,7 +78,29 @@ const OutageSpan* deciding_outage(const Report& report, const Symptom& symptom) 
   return overlap_s(outage) > 0 ? &outage : nullptr;
 }
 
+// A load that asks PostgreSQL's primary names a node only where a standby answered. Empty for any other symptom.
+RunDiagnosis diagnose_standby_read(const Report& report, const Symptom& symptom) {
+  if (symptom.kind != ViolationClass::kStale || symptom.violation == nullptr || symptom.violation->nodes.empty())
+    return {};
+  for (int i = 0;; ++i) {
+    const auto value = [&](const char* key) { return report.plan.at(fmt::format("load[{}].{}", i, key)); };
+    if (value("workload").empty()) return {};
+    const language::WorkloadSpec* const spec = language::standard_vocabulary().workload(value("workload"));
+    if (spec == nullptr ||
+        std::ranges::count(spec->parameters, "target_session_attrs", &document::ParameterSpec::name) == 0 ||
+        !value("read_from").empty() ||
+        (value("as").empty() ? value("workload") : value("as")) != symptom.check->subject())
+      continue;
+    return {symptom.text,
+            fmt::format("The read was routed to the standby {}, which libpq accepts with target_session_attrs=any.",
+                        symptom.violation->nodes.front()),
+            "Give your clients target_session_attrs=read-write, and the load too.",
+            command_with(report, fmt::format(" --set 'load[{}].target_session_attrs=read-write'", i))};
+  }
+}
+
 RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
+  if (RunDiagnosis standby = diagnose_standby_read(report, symptom); !standby.headline.empty()) return standby;
   if (symptom.kind == ViolationClass::kLost && symptom.violation != nullptr) {
     const LossAdvice advice = loss_advice(report, symptom);
     return {symptom.text, advice.evidence, advice.next, command_setting(report, advice.overrides)};

@@ -224,7 +224,9 @@ std::string intact_data_sentences(const Verdict& verdict) {
         std::ranges::find_if(checks, [](const CheckResult* one) { return one->kind().has(CheckKind::kLimitsLoss); });
     const bool all_passed =
         std::ranges::all_of(checks, [](const CheckResult* one) { return one->own_judgement() == Judgement::kPass; });
-    if (limit != checks.end() && (*limit)->judgement == Judgement::kPass && (*limit)->budget) {
+    if (!loss.losses.empty()) {
+      if (all_passed) by_claim["Apart from that, every check of data passed"].push_back(workload);
+    } else if (limit != checks.end() && (*limit)->judgement == Judgement::kPass && (*limit)->budget) {
       by_claim[fmt::format("The data loss (RPO) was {}", budget_text(*(*limit)->budget).observed)].push_back(workload);
     } else if (loss.state == LossState::kNone) {
       by_claim[were_reads_fresh(checks) ? "No data was lost and no read was stale" : "No data was lost"].push_back(

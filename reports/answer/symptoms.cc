@@ -126,7 +126,11 @@ std::vector<Symptom> losses_of(const Verdict& verdict) {
   for (const DataLoss& loss : data_loss(verdict)) {
     if (loss.writes.value_or(0) == 0) continue;
     const CheckResult& check = *loss.checks.front();
-    all.push_back(write_symptom(check, *check.violation(ViolationClass::kLost)));
+    const Violation& lost = *check.violation(ViolationClass::kLost);
+    Violation all_lost = lost;
+    // A check that fails is quoted with its own count.
+    if (check.judgement != Judgement::kFail) all_lost.count = *loss.writes;
+    all.push_back({&check, &lost, lost.type, write_symptom(check, all_lost).text});
   }
   return gravest_first(std::move(all));
 }

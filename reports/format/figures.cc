@@ -83,6 +83,25 @@ bool is_space_before_unit(std::string_view text, std::size_t at) {
   });
 }
 
+std::string losses_text(const std::vector<Loss>& losses) {
+  constexpr std::size_t kMostNamed = 4;
+  std::vector<Loss> longest = losses;
+  std::ranges::stable_sort(longest, std::greater(), &Loss::length_s);
+  longest.resize(std::min(longest.size(), kMostNamed));
+  std::string text;
+  for (const Loss& loss : longest) {
+    const bool is_within = loss.limit_s && loss.length_s <= *loss.limit_s;
+    text += fmt::format(
+        "{} ({}{}) {}", text.empty() ? plural(loss.count, "acknowledged write") : ", and " + count_text(loss.count),
+        seconds_text(loss.length_s), is_within ? ", within the RPO of " + seconds_text(*loss.limit_s) : "",
+        loss.cause.empty() ? "without a fault"
+                           : fmt::format("to {}\"{}\"", loss.is_restore ? "the restore " : "", loss.cause));
+  }
+  return losses.size() > kMostNamed
+             ? fmt::format("{}, and more to {}", text, plural(losses.size() - kMostNamed, "other fault"))
+             : text;
+}
+
 BudgetText budget_text(const Budget& budget, bool is_lower_bound) {
   int digits = 3;
   std::string observed;

@@ -23,6 +23,9 @@ namespace chamber {
 [[nodiscard]] bool is_space_before_unit(std::string_view text, std::size_t at);
 
 // What was seen and what was allowed, with as many digits as it takes to tell a broken budget from its limit.
+// The longest first: `40 acknowledged writes (20.1 s) to the restore "run back", and 6 (2.3 s) to "kill vault-0"`.
+[[nodiscard]] std::string losses_text(const std::vector<Loss>& losses);
+
 struct BudgetText {
   std::string observed;  // "2.31 s"
   std::string limit;     // "at most 15 s"

@@ -48,6 +48,13 @@ TEST_F(GateFailures, AFailedSafetyCheckOfAnOptionalCaseIsANo) {
   EXPECT_TRUE(gate(kRequired).pass);
 }
 
+TEST_F(GateFailures, AnOptionalCaseWhoseServiceStaysDownIsANo) {
+  test().required = false;
+  miss_a_limit();
+  facts().downtimes = {{.workload = "vault.register", .seconds = 30, .ended = false}};
+  EXPECT_FALSE(gate(kRequired).pass);
+}
+
 TEST_F(GateFailures, OnlyAWaiverOfSafetyCoversAFailedSafetyCheck) {
   const std::string rules = "{rule: required_cells}, {rule: chaos, at_least: 1m}";
   set_status(test(), matrix::Status::kFailed);

@@ -156,9 +156,11 @@ RuleFinding failed_cases(const Gate& gate, const Cases& cases) {
                                  (*rule.kind == "nothing_inconclusive" && test->status == Status::kInconclusive);
       return judges_status && matrix::fits_pattern(rule.cases.value_or("*"), test->id);
     };
-    if (test->required && !matrix::is_expected(test->status) && why_unsafe(*test).empty() &&
-        std::ranges::none_of(gate.rules, reports_it))
-      offenders.push_back(offender(*test));
+    // An optional case may miss a limit, but its service must come back.
+    const bool stayed_down = test->status == Status::kFailed && test->telling() != nullptr &&
+                             !std::ranges::all_of(test->telling()->facts.downtimes, &Downtime::ended);
+    const bool counts = test->required ? std::ranges::none_of(gate.rules, reports_it) : stayed_down;
+    if (counts && !matrix::is_expected(test->status) && why_unsafe(*test).empty()) offenders.push_back(offender(*test));
   }
   return finding_of(std::move(offenders), "did not pass");
 }
@@ -274,6 +276,8 @@ RuleFinding outages(const GateRule&, const Cases& cases, const Surroundings&) {
 }
 
 std::optional<double> data_loss_s(const matrix::Facts& facts, const Downtime& downtime) {
+  if (!downtime.losses.empty()) return std::ranges::max(downtime.losses, {}, &Loss::length_s).length_s;
+  // A result from before 0.10.0 has only these figures.
   std::optional<double> lost_s;
   for (const matrix::BudgetSeen& budget : facts.budgets) {
     if (budget.name == "lost_since " + downtime.workload) lost_s = std::max(lost_s.value_or(0), budget.observed);
@@ -295,7 +299,7 @@ RuleFinding rpo(const GateRule& rule, const Cases& cases, const Surroundings&) {
       if (!lost_s) {
         const bool has_loss = downtime.data_loss >= LossState::kRolledBack;
         finding.offenders.push_back(
-            one.offender(downtime.workload + (has_loss ? ": its data loss was not measured; add a `lost_since` check"
+            one.offender(downtime.workload + (has_loss ? ": no read showed how much data it lost"
                                                        : ": no check could tell whether it lost data")));
         continue;
       }

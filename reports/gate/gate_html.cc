@@ -80,7 +80,9 @@ std::string lost_writes_list(const Evidence& evidence) {
       for (const Downtime& one : attempt.facts.downtimes) {
         ++counts[one.data_loss.value_or(LossState::kNotChecked)];
         const std::string count = one.lost_writes ? plural(*one.lost_writes, "acknowledged write") : "writes";
-        if (matrix::has_lost_writes(one)) {
+        if (!one.losses.empty()) {
+          lines.push_back(fmt::format("{}: {} lost {}.", test.id, one.workload, losses_text(one.losses)));
+        } else if (matrix::has_lost_writes(one)) {
           lines.push_back(fmt::format("{}: {} lost {}.", test.id, one.workload, count));
         } else if (one.data_loss == LossState::kRolledBack) {
           lines.push_back(fmt::format("{}: a restore was allowed to take back writes of {}.", test.id, one.workload));

@@ -73,18 +73,31 @@ class TimeObjectives {
   std::map<std::tuple<std::string, std::string, std::optional<double>>, std::vector<TimeMeasured>> runs_;
 };
 
-// The strictest of the gate's and the scenario's.
-std::optional<double> rpo_limit_s(const Gate& gate, const matrix::CaseResult& test, const matrix::Facts& facts,
-                                  const std::string& workload) {
-  std::optional<double> limit_s;
-  const auto tighten = [&](double to_s) { limit_s = std::min(limit_s.value_or(to_s), to_s); };
+// A row for each limit. That of a loss is the strictest of the gate's and its own.
+void add_rpo(const Gate& gate, const matrix::CaseResult& test, const matrix::Facts& facts, const Downtime& downtime,
+             TimeObjectives& rpo) {
+  const auto stricter = [](std::optional<double> one, std::optional<double> other) {
+    return one && other ? std::min(one, other) : std::max(one, other);
+  };
+  std::optional<double> of_gate;
   for (const GateRule& rule : gate.rules) {
-    if (*rule.kind == "rpo" && rule_covers(rule, test, workload)) tighten(seconds(**rule.limit));
+    if (*rule.kind == "rpo" && rule_covers(rule, test, downtime.workload))
+      of_gate = stricter(of_gate, seconds(**rule.limit));
   }
+  std::map<std::optional<double>, std::optional<double>> worst;  // by limit
+  for (const Loss& loss : downtime.losses) {
+    std::optional<double>& lost_s = worst[stricter(of_gate, loss.limit_s)];
+    lost_s = std::max(lost_s.value_or(0), loss.length_s);
+  }
+  std::optional<double> strictest = stricter(of_gate, downtime.rpo_s);
   for (const matrix::BudgetSeen& budget : facts.budgets) {
-    if (budget.name == "lost_since " + workload) tighten(budget.limit);
+    if (budget.name == "lost_since " + downtime.workload) strictest = stricter(strictest, budget.limit);
   }
-  return limit_s;
+  if (worst.empty() && downtime.data_loss != LossState::kNotChecked &&
+      (strictest || downtime.data_loss >= LossState::kRolledBack))
+    worst[strictest] = gate::data_loss_s(facts, downtime);
+  for (const auto& [limit_s, lost_s] : worst)
+    rpo.add(test, downtime.workload, {lost_s, limit_s, lost_s && limit_s && *lost_s <= *limit_s});
 }
 
 void add_time_objectives(const Gate& gate, const Evidence& evidence, std::vector<GateObjective>& all) {
@@ -97,10 +110,7 @@ void add_time_objectives(const Gate& gate, const Evidence& evidence, std::vector
         if (one.limit_s || one.seconds > 0)
           rto.add(test, one.workload,
                   {one.seconds, one.limit_s, one.met_limit, !one.ended || !one.at_least_because.empty()});
-        const std::optional<double> limit_s = rpo_limit_s(gate, test, facts, one.workload);
-        const std::optional<double> lost_s = gate::data_loss_s(facts, one);
-        if (one.data_loss != LossState::kNotChecked && (limit_s || one.data_loss >= LossState::kRolledBack))
-          rpo.add(test, one.workload, {lost_s, limit_s, lost_s && limit_s && *lost_s <= *limit_s});
+        add_rpo(gate, test, facts, one, rpo);
       }
     }
   }

@@ -52,7 +52,8 @@ TEST_F(GateRecord, TheRpoRuleHoldsOnlyForAMeasuredLossWithinIt) {
   EXPECT_FALSE(judged("at_most: 1s").pass);
   for (const std::optional<double> unmeasured : {std::optional<double>(), std::optional(0.0)}) {
     lose(unmeasured);
-    EXPECT_THAT(judged("at_most: 1h").rules.at(0).offenders, testing::ElementsAre(HasSubstr("was not measured")));
+    EXPECT_THAT(judged("at_most: 1h").rules.at(0).offenders,
+                testing::ElementsAre(HasSubstr("no read showed how much")));
   }
   facts().downtimes[0].lost_writes.reset();
   facts().downtimes[0].data_loss = LossState::kRolledBack;
@@ -94,6 +95,14 @@ TEST_F(GateRecord, TheStatementHasTheVerdictAndTheDigests) {
   const nlohmann::json waived = statement(judged("at_most: 1s", "{rule: rpo, owner: A, reason: x, until: 2027-01-01}"));
   EXPECT_EQ(waived["predicate"]["result"], "WARNED");
   EXPECT_EQ(waived["predicate"]["warnedTests"][0], "rpo");
+}
+
+TEST_F(GateRecord, TheRpoRuleSeesTheLongestOfSeveralLosses) {
+  lose(2);
+  facts().downtimes[0].losses = {{.cause = "first", .count = 40, .length_s = 20, .is_restore = true},
+                                 {.cause = "second", .count = 6, .length_s = 2, .limit_s = 8}};
+  EXPECT_FALSE(judged("at_most: 10s").pass);
+  EXPECT_TRUE(judged("at_most: 20s").pass);
 }
 
 }  // namespace

@@ -104,9 +104,8 @@ void add_figures(Kinds& kinds) {
 
 void add_rpo(Kinds& kinds) {
   const std::string doc =
-      "Data loss (RPO): the stretch of acknowledged writes that a workload lost, as `lost_since` measures it. A loss "
-      "that "
-      "no `lost_since` check measured fails the rule.";
+      "Data loss (RPO): the longest stretch of acknowledged writes that a workload lost, or that a restore took back. "
+      "A loss whose length no read showed fails the rule.";
   Object<GateRule> object = with_workload(rule_object("rpo", doc));
   object.required("at_most", &GateRule::limit, document::duration({Duration::zero(), std::chrono::hours(24 * 365)}),
                   "Such as 5s; 0s allows no loss.");

@@ -44,7 +44,7 @@ std::string lower_bound_reason(const VariantSummary& variant) {
   return "";
 }
 
-std::string loss_cell(const VariantSummary& variant) {
+std::string loss_count_cell(const VariantSummary& variant) {
   std::map<std::string, std::uint64_t> uncounted;
   for (const matrix::MeasuredRun& run : variant.runs) {
     if (run.downtime.lost_writes) continue;
@@ -60,6 +60,14 @@ std::string loss_cell(const VariantSummary& variant) {
   for (const auto& [why, runs] : uncounted) notes.push_back(plural(runs, "run") + " " + why);
   if (variant.loss_checked == 0) return fmt::format("{}", fmt::join(notes, ", "));
   return count_text(variant.lost_writes) + (notes.empty() ? "" : fmt::format(" ({})", fmt::join(notes, ", ")));
+}
+
+std::string loss_cell(const VariantSummary& variant) {
+  std::optional<double> longest_s;
+  for (const matrix::MeasuredRun& run : variant.runs) {
+    for (const Loss& loss : run.downtime.losses) longest_s = std::max(longest_s.value_or(0), loss.length_s);
+  }
+  return loss_count_cell(variant) + (longest_s ? fmt::format("; RPO {}", seconds_text(*longest_s)) : "");
 }
 
 // The limit gets a column of its own, so that it hides no run and each run is on its true side.

@@ -220,6 +220,11 @@ Result<std::vector<Check>> checks_of(const language::Plan& plan, const NamedBudg
     checks.push_back({"enough operations " + *entry.name(), [workload = *entry.name(), least](const History& history) {
                         return check_enough_operations(history, workload, least);
                       }});
+    const language::CheckEntry of_load{"", entry.name(), {}};
+    checks.back().losses = [rules = CHAMBER_TRY(language::loss_rules({of_load, plan, budgets, stop}))](
+                               const History& history, const std::vector<CheckResult>& results) {
+      return list_losses(history, rules, results);
+    };
   }
   account_for_steps(plan, checks);
   for (Check& check : checks) limit_known_defects(plan, check);

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "harness/cell/target_list.h"
 #include "harness/check/allowed_loss/rpo.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/words/invariants.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -32,9 +34,9 @@ bool can_fail_by_loss(const CheckKind& kind) {
 
 }  // namespace
 
-Result<LostSinceOptions> lost_since_options(const CheckRequest& request) {
-  LostSinceOptions options{request.subject(), CHAMBER_TRY(request.entry.parameters.get<std::string>("by")),
-                           CHAMBER_TRY(limit_of(request, "at_most")).at_most};
+Result<LossLimit> loss_limit(const CheckRequest& request) {
+  LossLimit options{CHAMBER_TRY(request.entry.parameters.get<std::string>("by")),
+                    CHAMBER_TRY(limit_of(request, "at_most")).at_most};
   if (const FaultEntry* const named = fault_named(request.plan.faults, options.fault))
     options.index = static_cast<std::size_t>(named - request.plan.faults.data());
   if (request.entry.is_built_in)
@@ -42,29 +44,43 @@ Result<LostSinceOptions> lost_since_options(const CheckRequest& request) {
   return options;
 }
 
+std::vector<StepRollback> step_rollbacks(const Plan& plan, const LoadEntry& load) {
+  const WorkloadSpec* const workload = standard_vocabulary().workload(*load.workload);
+  const auto keeps_its_data = [&](const std::string& target) {
+    const std::string component = component_named_by(target);
+    return workload != nullptr && (component == workload->component || component == workload->stores_in);
+  };
+  std::vector<StepRollback> rollbacks;
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+    const FaultEntry& step = plan.faults[i];
+    const std::string name = text_of(step.parameters, "rolls_back_to");
+    if (name.empty() || !step.target || std::ranges::none_of(targets_in(**step.target), keeps_its_data)) continue;
+    if (const FaultEntry* const earlier = fault_named(plan.faults, name))
+      rollbacks.push_back({.to = static_cast<std::size_t>(earlier - plan.faults.data()), .by = i});
+  }
+  return rollbacks;
+}
+
+Result<LossRules> loss_rules(const CheckRequest& request) {
+  const LoadEntry& load = *CHAMBER_TRY(request.load());
+  LossRules rules{.workload = request.subject(), .rpo = CHAMBER_TRY(stated_rpo(request))};
+  rules.steps = step_rollbacks(request.plan, load);
+  if (const WorkloadSpec* const workload = standard_vocabulary().workload(*load.workload))
+    rules.restore = rollback_of(request.plan, *workload);
+  for (const CheckEntry& listed : request.plan.checks) {
+    if (listed.kind == "lost_since" && *listed.subject == request.subject())
+      rules.limits.push_back(CHAMBER_TRY(loss_limit({listed, request.plan, request.budgets, request.stop})));
+  }
+  return rules;
+}
+
 Result<Check> accepting_loss(Check check, const CheckRequest& request, bool is_invariant) {
   const std::string store = store_of(request);
   if (store.empty() || !can_fail_by_loss(*CheckName(check.name).kind)) return check;
   const bool is_users = !is_invariant && !request.entry.is_built_in;
-  std::optional<Duration> rpo;
-  std::vector<LostSinceOptions> limits;
-  if (!is_users) {
-    rpo = CHAMBER_TRY(stated_rpo(request));
-    for (const CheckEntry& listed : request.plan.checks) {
-      if (listed.kind != "lost_since" || *listed.subject != request.subject()) continue;
-      limits.push_back(CHAMBER_TRY(lost_since_options({listed, request.plan, request.budgets, request.stop})));
-    }
-  }
-  const auto allowed = [rpo, limits](const FaultRecord& fault) {
-    std::optional<Duration> most = rpo;
-    for (const LostSinceOptions& limit : limits) {
-      if (limit.is_disaster(fault)) most = std::max(most.value_or(Duration()), limit.at_most);
-    }
-    return most;
-  };
+  const RpoOptions options{CHAMBER_TRY(loss_rules(request)), store, !is_users};
   const std::string also = is_users ? ", and remove `" + request.entry.kind + "` from `checks`" : "";
-  check.run = [run = std::move(check.run), options = RpoOptions{request.subject(), store, allowed},
-               also](const History& history) {
+  check.run = [run = std::move(check.run), options, also](const History& history) {
     CheckResult result = check_within_rpo(history, options, run);
     if (!result.to_accept.empty()) result.to_accept += also;
     return result;

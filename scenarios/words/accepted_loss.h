@@ -6,7 +6,12 @@
 
 namespace chamber::language {
 
-[[nodiscard]] Result<LostSinceOptions> lost_since_options(const CheckRequest& request);
+// Of a `lost_since` check.
+[[nodiscard]] Result<LossLimit> loss_limit(const CheckRequest& request);
+// For the load that the request is about.
+[[nodiscard]] Result<LossRules> loss_rules(const CheckRequest& request);
+// The steps that take back writes of the load.
+[[nodiscard]] std::vector<StepRollback> step_rollbacks(const Plan& plan, const LoadEntry& load);
 
 // Lets a check of a load's data accept that loss, unless the user has listed it. Its failure says what would.
 [[nodiscard]] Result<Check> accepting_loss(Check check, const CheckRequest& request, bool is_invariant);

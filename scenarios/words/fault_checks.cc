@@ -183,9 +183,10 @@ CheckWord alerted_word() {
 }
 
 Result<std::vector<Check>> lost_since(const CheckRequest& request) {
-  const LostSinceOptions options = CHAMBER_TRY(lost_since_options(request));
+  const LossRules rules = CHAMBER_TRY(loss_rules(request));
+  const LossLimit limit = CHAMBER_TRY(loss_limit(request));
   return std::vector<Check>{
-      {request.name(), [options](const History& history) { return check_lost_since(history, options); }}};
+      {request.name(), [rules, limit](const History& history) { return check_lost_since(history, rules, limit); }}};
 }
 
 std::string why_no_loss_is_measured(const CheckUse& use) {

@@ -22,14 +22,6 @@ const WorkloadDefinition* find_workload(const std::string& name) {
   return nullptr;
 }
 
-std::string rollback_of(const Plan& plan, const WorkloadSpec& workload) {
-  for (const FaultEntry& fault : plan.faults) {
-    const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
-    if (spec != nullptr && spec->rolls_back && spec->rolls_back(fault.parameters, workload)) return *fault.kind;
-  }
-  return "";
-}
-
 Invariant make_invariant(const std::string& kind, const WorkloadDefinition& workload, const LoadEntry& load,
                          const Plan& plan) {
   const WorkloadSpec& spec = workload.spec;
@@ -67,6 +59,14 @@ bool replaces(const CheckEntry& listed, const CheckEntry& invariant) {
 }
 
 }  // namespace
+
+std::string rollback_of(const Plan& plan, const WorkloadSpec& workload) {
+  for (const FaultEntry& fault : plan.faults) {
+    const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
+    if (spec != nullptr && spec->rolls_back && spec->rolls_back(fault.parameters, workload)) return *fault.kind;
+  }
+  return "";
+}
 
 std::vector<Invariant> invariants_of(const Plan& plan) {
   std::vector<Invariant> invariants;

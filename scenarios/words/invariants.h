@@ -19,4 +19,7 @@ namespace chamber::language {
 // workload's own grace and the plan's `one_key_within`.
 [[nodiscard]] Duration locks_expire_in(const Plan& plan, const LoadEntry& load);
 
+// The kind of the plan's action that takes back writes of the workload. Empty if it has none.
+[[nodiscard]] std::string rollback_of(const Plan& plan, const WorkloadSpec& workload);
+
 }  // namespace chamber::language

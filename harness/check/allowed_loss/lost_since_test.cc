@@ -17,7 +17,8 @@ HistoryBuilder before_disaster(Function how) {
 }
 
 CheckResult lost_within(HistoryBuilder& built, int limit) {
-  return check_lost_since(built.history(), {"w", "platform.rebuild", std::chrono::seconds(limit)});
+  const LossLimit of_rebuild{"platform.rebuild", std::chrono::seconds(limit)};
+  return check_lost_since(built.history(), {"w", {of_rebuild}}, of_rebuild);
 }
 
 void list_is_left(HistoryBuilder& built, const std::vector<std::int64_t>& elements) {

@@ -9,7 +9,6 @@
 #include <tuple>
 #include <vector>
 
-#include "harness/check/safety/lost_writes.h"
 #include "harness/check/steps/step_notes.h"
 #include "harness/check/violations.h"
 #include "harness/check/windows.h"
@@ -90,25 +89,34 @@ void add_older_losses(const History& history, const std::vector<Instant>& lost, 
                                result.violations.front().count);
 }
 
-CheckResult check_around(const History& history, const std::vector<Rollback>& restores, const std::string& workload,
+CheckResult check_around(const History& history, const std::vector<Rollback>& restores, const LossRules& rules,
                          const CheckRun& check) {
   CheckResult result = check_outside(history, restores, check);
   if (restores.empty()) return result;
   const auto is_since_backup = [&](Instant start, Instant end) {
     return std::ranges::any_of(restores, [&](const Rollback& one) { return end >= one.since && start <= one.to; });
   };
-  const auto writes = std::ranges::count_if(operations_of(history, workload), [&](const Operation* one) {
+  const auto writes = std::ranges::count_if(operations_of(history, rules.workload), [&](const Operation* one) {
     return one->outcome == Outcome::kOk && !one->final && is(*one, Which::kWrites) &&
            is_since_backup(one->start, one->end);
   });
   std::string taken = "may have taken back some";
-  if (auto lost = times_of_lost_writes(history, workload, restores.front().from)) {
-    taken = fmt::format("took back {}", std::erase_if(*lost, [&](Instant at) { return is_since_backup(at, at); }));
-    add_older_losses(history, *lost, restores.back(), result);
+  if (const std::vector<WriteLife> lives = write_lives(history, rules.workload); !lives.empty()) {
+    std::uint64_t count = 0;
+    for (const MeasuredLoss& loss : measure_losses(history, lives, rules))
+      count += loss.cause && rules.is_restore(*loss.cause) ? loss.count() : 0;
+    taken = fmt::format("took back {}", count);
+    std::vector<Instant> older;
+    for (const WriteLife& life : lives) {
+      if (life.is_lost() && life.missed >= restores.front().from && !is_since_backup(life.write.end, life.write.end))
+        older.push_back(life.write.end);
+    }
+    add_older_losses(history, older, restores.back(), result);
   }
   result.rolled_back_by = restores.front().what;
-  result.remark += fmt::format("{}the restore {} of {} acknowledged writes since the backup",
-                               result.remark.empty() ? "" : ", and ", taken, writes);
+  const char* const several = restores.size() > 1 ? "s" : "";
+  result.remark += fmt::format("{0}the restore{3} {1} of {2} acknowledged writes since the backup{3}",
+                               result.remark.empty() ? "" : ", and ", taken, writes, several);
   // Its counts leave out what the restore took back, so "0 lost" alone would mislead.
   result.summary = fmt::format("{}; apart from those, {}", result.remark, result.summary);
   return result;
@@ -156,7 +164,7 @@ CheckResult check_around_steps(const History& history, const std::vector<StepRol
     const auto earlier = std::ranges::find(faults, rollback->to, &FaultRecord::index);
     if (earlier != faults.end()) restores.push_back({static_cast<const Window&>(fault), earlier->from});
   }
-  return check_around(history, restores, workload, check);
+  return check_around(history, restores, {.workload = workload, .steps = rollbacks}, check);
 }
 
 CheckResult check_around_restores(const History& history, const std::string& restore, const std::string& backup,
@@ -167,7 +175,7 @@ CheckResult check_around_restores(const History& history, const std::string& res
     if (fault.kind == backup && fault.disproof == nullptr) backed_up = fault.from;
     if (fault.kind == restore) restores.push_back({static_cast<const Window&>(fault), backed_up.value_or(fault.from)});
   }
-  return check_around(history, restores, workload, check);
+  return check_around(history, restores, {.workload = workload, .restore = restore}, check);
 }
 
 }  // namespace chamber

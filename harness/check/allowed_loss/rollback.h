@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/check/allowed_loss/losses.h"
 #include "harness/check/verdict.h"
 #include "harness/check/windows.h"
 #include "harness/history/history.h"
@@ -27,12 +28,6 @@ struct Rollback : Window {
 [[nodiscard]] CheckResult check_around_restores(const History& history, const std::string& restore,
                                                 const std::string& backup, const std::string& workload,
                                                 const CheckRun& check);
-
-// A step that restores the state at an earlier one. Both are indexes into the plan's faults.
-struct StepRollback {
-  std::size_t to;
-  std::size_t by;
-};
 
 // The same for steps.
 [[nodiscard]] CheckResult check_around_steps(const History& history, const std::vector<StepRollback>& rollbacks,

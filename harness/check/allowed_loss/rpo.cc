@@ -6,14 +6,11 @@
 #include <vector>
 
 #include "harness/check/exemptions.h"
-#include "harness/check/safety/lost_writes.h"
 #include "harness/check/violations.h"
 
 namespace chamber {
 namespace {
 
-// A failover can end this long after its fault. Lost writes that are further apart are separate losses.
-constexpr Duration kAftermath = std::chrono::seconds(5);
 // A failover or a restart interrupts the writes for longer than this.
 constexpr Duration kInterruption = std::chrono::milliseconds(750);
 
@@ -30,22 +27,29 @@ class AcceptedLoss {
  public:
   AcceptedLoss(const History& history, const RpoOptions& options, const CheckRun& check)
       : history_(history), options_(options), check_(check), faults_(disturbing_records(history)) {
-    for (const Operation* const one : operations_of(history, options.workload)) {
+    for (const Operation* const one : operations_of(history, options.rules.workload)) {
       if (one->outcome == Outcome::kOk && !one->final && is(*one, Which::kWrites)) acknowledged_.push_back(one->end);
     }
     std::ranges::sort(acknowledged_);
   }
 
   [[nodiscard]] CheckResult judge(CheckResult whole) const {
-    const auto lost = times_of_lost_writes(history_, options_.workload);
-    if (!lost) return judge_unmeasured(std::move(whole));
-    const std::vector<DataLossSpan> losses = losses_of(*lost);
+    const std::vector<WriteLife> lives = write_lives(history_, options_.rules.workload);
+    if (lives.empty()) return judge_unmeasured(std::move(whole));
+    const std::vector<MeasuredLoss> measured = measure_losses(history_, lives, options_.rules);
+    std::vector<DataLossSpan> losses;
+    for (const MeasuredLoss& loss : measured) {
+      if (!loss.cause || !interrupts_after(losses.emplace_back(&*loss.cause, loss.oldest(), loss.newest())))
+        return whole;
+    }
     if (losses.empty()) return whole;
     const Duration longest = std::ranges::max(losses, {}, &DataLossSpan::length).length();
     if (std::ranges::all_of(losses, [this](const DataLossSpan& loss) { return is_allowed(loss); })) {
       // A register shows its lost writes as stale reads.
       if (whole.kind().has(CheckKind::kRulesOutLoss) && whole.violation(ViolationClass::kLost) == nullptr) {
-        for (const Instant at : *lost) add_violation(whole, ViolationClass::kLost, history_, at, at);
+        for (const WriteLife& life : lives) {
+          if (life.is_lost()) add_violation(whole, ViolationClass::kLost, history_, life.write.end, life.write.end);
+        }
       }
       return accepting(whole, around(losses, /*are_measured=*/true),
                        fmt::format("the data loss of {} is within the stated RPO", human(longest)));
@@ -60,44 +64,20 @@ class AcceptedLoss {
     return fmt::format("`stack: {{{}: {{rpo: {}}}}}`", options_.component, rpo_for(loss));
   }
 
+  [[nodiscard]] std::optional<Duration> allowed_for(const FaultRecord& fault) const {
+    return options_.accepts ? options_.rules.allowed(fault) : std::nullopt;
+  }
+
   [[nodiscard]] bool is_allowed(const DataLossSpan& loss) const {
-    const std::optional<Duration> allowed = options_.allowed(*loss.fault);
+    const std::optional<Duration> allowed = allowed_for(*loss.fault);
     return allowed && loss.length() <= *allowed;
   }
 
   // A service that loses writes and goes on serving has had no disaster.
   [[nodiscard]] bool interrupts_after(const DataLossSpan& loss) const {
-    if (loss.newest - kAftermath > loss.fault->to) return false;
+    if (loss.newest - kLossAftermath > loss.fault->to) return false;
     const Window pause = longest_pause(loss.disaster(), *loss.fault);
     return pause.to - pause.from >= kInterruption;
-  }
-
-  // Gives each stretch of lost writes a fault. Empty if one has none.
-  [[nodiscard]] std::vector<DataLossSpan> losses_of(const std::vector<Instant>& lost) const {
-    std::vector<DataLossSpan> losses;
-    std::vector<bool> is_taken(faults_.size());
-    for (auto first = lost.begin(); first != lost.end();) {
-      auto last = std::adjacent_find(first, lost.end(), [](Instant a, Instant b) { return b - a > kAftermath; });
-      if (last == lost.end()) --last;
-      const auto rank = [this](const DataLossSpan& loss) { return std::pair(!is_allowed(loss), loss.length()); };
-      std::optional<DataLossSpan> best;
-      for (std::size_t i = 0; i < faults_.size(); ++i) {
-        const DataLossSpan loss{&faults_[i], *first, *last};
-        if (!is_taken[i] && (!best || rank(loss) < rank(*best)) && interrupts_after(loss)) best = loss;
-      }
-      // Writes that are lost while the previous fault lasts belong to its loss, unless another fault has begun.
-      const bool continues = !losses.empty() && interrupts_after({losses.back().fault, *first, *last});
-      if (continues && (!best || best->fault->from > *last + kAftermath)) {
-        losses.back().newest = *last;
-      } else if (best) {
-        is_taken[static_cast<std::size_t>(best->fault - faults_.data())] = true;
-        losses.push_back(*best);
-      } else {
-        return {};
-      }
-      first = last + 1;
-    }
-    return losses;
   }
 
   // The longest time without an acknowledged write, from `from` until the fault is over. It separates the history that
@@ -105,7 +85,7 @@ class AcceptedLoss {
   [[nodiscard]] Window longest_pause(Instant from, const FaultRecord& fault) const {
     Window longest{from, from, fault.what};
     auto next = std::ranges::upper_bound(acknowledged_, from);
-    for (Instant last = next == acknowledged_.begin() ? from : *std::prev(next); last - kAftermath <= fault.to;) {
+    for (Instant last = next == acknowledged_.begin() ? from : *std::prev(next); last - kLossAftermath <= fault.to;) {
       const Instant until = next == acknowledged_.end() ? std::max(last, fault.to) : *next;
       if (until - last > longest.to - longest.from) longest = {last, until, fault.what};
       if (next == acknowledged_.end()) break;
@@ -118,11 +98,12 @@ class AcceptedLoss {
     std::vector<Rollback> rollbacks;
     for (const DataLossSpan& loss : losses) {
       // An older write without an answer may have been read, and then lost too.
-      const Duration spare = options_.allowed(*loss.fault).value_or(Duration()) - loss.length();
+      const Duration spare = allowed_for(*loss.fault).value_or(Duration()) - loss.length();
       const Instant back = std::max(loss.newest, longest_pause(loss.disaster(), *loss.fault).to - Duration(1));
       // No read can show a loss before its fault.
       const Instant from = std::max(are_measured ? loss.oldest : loss.newest, std::min(loss.fault->from, back));
-      rollbacks.push_back({{from, back, loss.fault->what}, loss.oldest - std::clamp(spare, Duration(), kAftermath)});
+      rollbacks.push_back(
+          {{from, back, loss.fault->what}, loss.oldest - std::clamp(spare, Duration(), kLossAftermath)});
     }
     return check_outside(history_, std::move(rollbacks), check_);
   }
@@ -131,7 +112,7 @@ class AcceptedLoss {
   [[nodiscard]] std::vector<DataLossSpan> before_outages(std::optional<Duration> rpo) const {
     std::vector<DataLossSpan> losses;
     for (const FaultRecord& fault : faults_) {
-      const std::optional<Duration> allowed = rpo ? rpo : options_.allowed(fault);
+      const std::optional<Duration> allowed = rpo ? rpo : allowed_for(fault);
       const Window pause = longest_pause(fault.from, fault);
       if (!allowed || pause.to - pause.from < kInterruption) continue;
       if (!losses.empty() && losses.back().newest == pause.from) continue;

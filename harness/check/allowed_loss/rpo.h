@@ -1,8 +1,6 @@
 // A loss of writes that the user has accepted, and the anomalies that follow from it.
 #pragma once
 
-#include <functional>
-#include <optional>
 #include <string>
 
 #include "harness/check/allowed_loss/rollback.h"
@@ -10,10 +8,9 @@
 namespace chamber {
 
 struct RpoOptions {
-  std::string workload;
+  LossRules rules;
   std::string component;  // whose `rpo` a failure advises
-  // How many seconds of writes this fault may lose. Nothing: no write at all.
-  std::function<std::optional<Duration>(const FaultRecord&)> allowed;
+  bool accepts = true;    // false: the check allows no loss, whatever the rules say
 };
 
 // Runs the check. If it fails, and each stretch of lost writes is within the RPO of a fault of its own, the check

@@ -162,11 +162,6 @@ bool found_unhealthy_node(const Result<RunOutcome>& outcome) {
          });
 }
 
-void add_first(Verdict& verdict, CheckResult result) {
-  verdict.results.insert(verdict.results.begin(), std::move(result));
-  verdict = Verdict::of(std::move(verdict.results));
-}
-
 CheckResult injection_failure(const std::string& why) {
   CheckResult result;
   result.check = kFaultsInjected;
@@ -270,11 +265,11 @@ class Attachment {
     injected_nothing_ = !run_.plan.faults.empty() && outcome.incomplete.empty() &&
                         std::ranges::all_of(outcome.faults, [](const FaultOutcome& one) { return one.proof.empty(); });
     if (const std::string why = guard.why_exhausted(); !why.empty()) {
-      add_first(outcome.verdict, injection_failure(why));
+      outcome.verdict.add(injection_failure(why), 0);
     } else if (injected_nothing_ && *run_.plan.within_tolerance) {
-      add_first(outcome.verdict, injection_failure("no fault of the schedule took effect, so nothing was tested"));
+      outcome.verdict.add(injection_failure("no fault of the schedule took effect, so nothing was tested"), 0);
     }
-    add_first(outcome.verdict, std::move(left));
+    outcome.verdict.add(std::move(left), 0);
     return write_artifacts(
         {run_.folder, run_.name, run_.folder, run_.started, run_.command, run_.plan, outcome, platform});
   }
