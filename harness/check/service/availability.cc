@@ -20,14 +20,6 @@ Instant first_fault_of_kind(const History& history, const std::string& kind) {
   return kind.empty() || faults.empty() ? kNever : faults.front().from - kUnderWay;
 }
 
-Instant last_final_answer(const History& history, std::string_view workload) {
-  Instant last = Instant::min();
-  for (const Operation* operation : operations_of(history, workload)) {
-    if (operation->final && served(history, *operation)) last = std::max(last, operation->start);
-  }
-  return last;
-}
-
 }  // namespace
 
 CheckResult check_availability(const History& history, const AvailabilityOptions& options) {
@@ -35,14 +27,12 @@ CheckResult check_availability(const History& history, const AvailabilityOptions
   CheckResult result;
   result.check = fmt::format("availability {} {}", options.workload, to_string(options.when));
   if (options.which != Which::kAll) result.check += fmt::format(" {}", to_string(options.which));
-  const Instant answered = last_final_answer(history, options.workload);
   const Instant until = first_fault_of_kind(history, options.before);
   std::uint64_t good = 0;
   std::vector<const Operation*> counted;
   std::map<std::tuple<Outcome, std::uint16_t, std::uint16_t>, std::uint64_t> failures;
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
-    if (!is(*operation, options.which) || operation->intended >= until) continue;
-    if (operation->final && operation->start < answered && !served(history, *operation)) continue;
+    if (operation->final || !is(*operation, options.which) || operation->intended >= until) continue;
     ++result.operations;
     counted.push_back(operation);
     if (served(history, *operation)) {

@@ -1,5 +1,4 @@
-// The share of operations that were served (see served()). A final read is tried until it is answered: how often
-// is up to the harness, so those tries count only where no answer came after them.
+// The share of the load's operations that were served (see served()). The final reads do not count.
 #pragma once
 
 #include <cstdint>

@@ -5,6 +5,7 @@
 #include "harness/check/recovery/service_restored.h"
 #include "harness/check/service/availability.h"
 #include "harness/check/service/errors.h"
+#include "harness/check/service/latency.h"
 #include "harness/check/service/outage.h"
 #include "harness/check/testing/test_histories.h"
 #include "harness/history/transaction.h"
@@ -208,6 +209,16 @@ TEST_F(ServedMeansProgress, ErrorsOfProbesCountAsThoseOfReads) {
   EXPECT_EQ(errors(When::kNoFault, Which::kReads).judgement, Judgement::kFail);
   EXPECT_EQ(errors(When::kDuringFault, Which::kAll).judgement, Judgement::kPass);
   EXPECT_EQ(errors(When::kAlways, Which::kWrites).judgement, Judgement::kPass);
+}
+
+TEST_F(ServedMeansProgress, ARequestThatHangsAndThenFailsCountsForLatency) {
+  const auto slowest = [this] {
+    return check_latency(builder_.history(), {.workload = "shop", .quantile = 1, .at_most = std::chrono::seconds(20)});
+  };
+  refuse(builder_.add("shop", ++process_, Function::kRead, 0, {}, 5000, 15'000), "connection lost");
+  EXPECT_LT(slowest().budget.value().observed, 1);
+  refuse(builder_.add("shop", ++process_, Function::kRead, 0, {}, 5000, 58'000), "connection lost");
+  EXPECT_EQ(slowest().judgement, Judgement::kFail);
 }
 
 }  // namespace

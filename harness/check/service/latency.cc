@@ -38,10 +38,12 @@ std::string few_requests_remark(double quantile, std::uint64_t operations) {
   return few == 1 ? " (it rests on the slowest request)" : fmt::format(" (it rests on the slowest {} requests)", few);
 }
 
-std::optional<Duration> waited(const History& history, const Operation& operation) {
+std::optional<Duration> waited(const History& history, const Operation& operation, Duration quick) {
   if (operation.outcome == Outcome::kOk) return latency(operation);
-  if (served(history, operation) || error_class(history, operation) != kTimedOut) return std::nullopt;
-  return std::max(Duration::zero(), std::min(operation.end, history.complete_until) - operation.intended);
+  const Duration time =
+      std::max(Duration::zero(), std::min(operation.end, history.complete_until) - operation.intended);
+  const bool has_timed_out = !served(history, operation) && error_class(history, operation) == kTimedOut;
+  return has_timed_out || time > quick ? std::optional(time) : std::nullopt;
 }
 
 Duration exact_quantile(std::vector<Duration>& values, double quantile) {
@@ -65,7 +67,7 @@ CheckResult check_latency(const History& history, const LatencyOptions& options)
   for (const Operation* operation : operations_of(history, options.workload, options.when, options.margin)) {
     const bool warms_up = options.warm_up > Duration::zero() && operation->intended < warm_from;
     if (operation->final || warms_up || !is(*operation, options.which)) continue;
-    const auto time = waited(history, *operation);
+    const auto time = waited(history, *operation, options.at_most);
     if (!time) continue;
     latencies.push_back(*time);
     if (*time > options.at_most) late.push_back(operation);

@@ -1,5 +1,5 @@
-// Exact percentiles of the time for which clients waited, from the intended start. What was refused has no latency
-// worth the name: availability and outages judge that.
+// Exact percentiles of the time for which clients waited, from the intended start. What was refused in time has no
+// latency worth the name: availability and outages judge that.
 #pragma once
 
 #include <cstdint>
@@ -26,8 +26,9 @@ struct LatencyOptions {
 };
 
 // How long a client waited for its answer. For one that did not come in its time, or that it had no chance to ask for:
-// until it was given up. Nothing where the system, or the way to it, said no.
-[[nodiscard]] std::optional<Duration> waited(const History& history, const Operation& operation);
+// until it was given up. Nothing where the system, or the way to it, said no within `quick`.
+[[nodiscard]] std::optional<Duration> waited(const History& history, const Operation& operation,
+                                             Duration quick = Duration::max());
 
 // The smallest of `values` that `quantile` of them don't exceed (nearest rank); zero when there are none. Reorders.
 [[nodiscard]] Duration exact_quantile(std::vector<Duration>& values, double quantile);

@@ -1,5 +1,6 @@
 #include "harness/check/service/service.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -32,6 +33,7 @@ std::vector<Service> service_outside_faults(const History& history, const std::m
   struct Sum {
     Service service;
     std::vector<Duration> latencies;
+    std::vector<Duration> of_errors;
     Instant warm_from = Instant::min();
   };
   std::map<std::string, Sum> sums;
@@ -45,13 +47,20 @@ std::vector<Service> service_outside_faults(const History& history, const std::m
     ++sum.service.operations;
     sum.service.served += served(history, *operation) ? 1 : 0;
     if (operation->intended < sum.warm_from) continue;
-    if (const auto time = waited(history, *operation)) sum.latencies.push_back(*time);
+    const bool is_error = !waited(history, *operation);
+    if (const auto time = waited(history, *operation, Duration::zero()))
+      (is_error ? sum.of_errors : sum.latencies).push_back(*time);
   }
   std::vector<Service> services;
   for (auto& [workload, sum] : sums) {
     if (sum.service.operations == 0) continue;
     sum.service.workload = workload;
-    if (!sum.latencies.empty()) sum.service.p99 = exact_quantile(sum.latencies, 0.99);
+    if (!sum.latencies.empty()) {
+      // The gate's limit is not known yet, so an error counts if it took longer than the answers.
+      const auto is_slow = [p99 = exact_quantile(sum.latencies, 0.99)](Duration time) { return time > p99; };
+      std::ranges::copy_if(sum.of_errors, std::back_inserter(sum.latencies), is_slow);
+      sum.service.p99 = exact_quantile(sum.latencies, 0.99);
+    }
     services.push_back(std::move(sum.service));
   }
   return services;

@@ -40,12 +40,7 @@ TEST(Availability, AgreesWithItsTwin) {
     std::uint64_t good = 0;
     ByKind kinds;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
-      const auto answers_it = [&](const Operation& other) {
-        return other.final && other.workload == operation.workload && other.start > operation.start &&
-               was_served(history, other);
-      };
-      if (operation.final && !was_served(history, operation) && std::ranges::any_of(history.operations, answers_it))
-        continue;
+      if (operation.final) continue;
       ++all;
       good += was_served(history, operation) ? 1 : 0;
       kinds.count(operation, was_served(history, operation));
@@ -72,9 +67,9 @@ TEST(Latency, AgreesWithItsTwin) {
     ByKind kinds;
     for (const Operation& operation : chosen(history, asked.when, asked.which, asked.margin)) {
       const bool in_vain = !was_served(history, operation) && got_no_answer(history, operation);
-      if (operation.final || (operation.outcome != Outcome::kOk && !in_vain)) continue;
-      ++all;
       const bool quick = std::min(operation.end, history.complete_until) - operation.intended <= at_most;
+      if (operation.final || (operation.outcome != Outcome::kOk && !in_vain && quick)) continue;
+      ++all;
       within += quick ? 1 : 0;
       answered_within += quick && !in_vain ? 1 : 0;
       kinds.count(operation, quick);
