@@ -8,7 +8,7 @@
 #include "harness/base/text.h"
 #include "harness/base/utf8.h"
 #include "harness/net/auth/masking.h"
-#include "reports/logs/random_words.h"
+#include "harness/net/auth/random_words.h"
 
 namespace chamber {
 namespace {

@@ -11,8 +11,8 @@
 #include <optional>
 
 #include "harness/base/utf8.h"
+#include "harness/net/auth/random_words.h"
 #include "reports/logs/log_entry.h"
-#include "reports/logs/random_words.h"
 
 namespace chamber {
 namespace {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <optional>
+#include <vector>
 
 #include "harness/base/text.h"
 #include "harness/net/auth/secret_names.h"
@@ -11,11 +13,11 @@ namespace chamber {
 namespace {
 
 constexpr std::size_t kNowhere = std::string_view::npos;
-constexpr std::string_view kRedacted = "‹redacted›";
 
 struct Hidden {
   std::size_t begin = 0;
   std::size_t end = 0;
+  Secrecy secrecy = Secrecy::kLikely;
 };
 
 std::size_t end_of_value(std::string_view line, std::size_t begin) {
@@ -32,10 +34,12 @@ std::optional<Hidden> value_after_key(std::string_view line, std::size_t at) {
   if (first == kNowhere) return std::nullopt;
   const char quote = line[first];
   if (quote != '"' && quote != '\'') {
-    // "failed to renew token: permission denied" is prose, but "password: hunter2" is not.
+    // "failed to renew token: permission denied" and "no token: 403" are prose, but "password: hunter2" is not.
     const bool prose = line.substr(at).starts_with(": ") && !line.substr(0, at).ends_with("password");
     const Hidden value{first, end_of_value(line, first)};
-    const bool word = std::ranges::all_of(line.substr(first, value.end - first), [](char c) { return c >= 'a'; });
+    const std::string_view written = text::trim_end(line.substr(first, value.end - first), ",.;)");
+    const bool word = std::ranges::all_of(written, [](char c) { return c >= 'a'; }) ||
+                      (written.size() <= 3 && text::number<int>(written));
     return prose && word ? std::nullopt : std::optional(value);
   }
   const bool escaped = line[first - 1] == '\\';
@@ -68,7 +72,7 @@ std::optional<Hidden> credential_at(std::string_view line, std::size_t at) {
     const std::string_view authority = rest.substr(3, rest.find_first_of("/ \"", 3) - 3);
     const std::size_t colon = authority.find(':');
     const std::size_t host = authority.rfind('@');
-    if (host != kNowhere && colon < host) return Hidden{at + 3 + colon + 1, at + 3 + host};
+    if (host != kNowhere && colon < host) return Hidden{at + 3 + colon + 1, at + 3 + host, Secrecy::kCertain};
   }
   const auto starts = [&](std::string_view word) { return rest.starts_with(word); };
   if (std::ranges::any_of(kTokens, starts)) return Hidden{at, end_of_value(line, at)};
@@ -84,21 +88,56 @@ std::optional<Hidden> credential_at(std::string_view line, std::size_t at) {
   return std::nullopt;
 }
 
+// The value of a variable whose name starts at `at`, such as SMTP_PASS or ENCRYPTION_KEY, or of "Unseal Key 1".
+std::optional<Hidden> secret_variable_at(std::string_view line, std::size_t at) {
+  const auto is_of_name = [](char c) { return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0; };
+  if (at > 0 && is_of_name(line[at - 1])) return std::nullopt;
+  const std::string_view rest = line.substr(at);
+  if (rest.starts_with("Unseal Key ") || rest.starts_with("Recovery Key "))
+    return value_after_key(line, std::min(line.find(':', at), line.size()));
+  const std::string_view name(rest.begin(), std::ranges::find_if_not(rest, is_of_name));
+  const auto value = text::has(name, "_") ? value_after_key(line, at + name.size()) : std::nullopt;
+  const Secrecy secrecy = value ? secrecy_of(name) : Secrecy::kNone;
+  // In lower case, such a name as primary_key is more often something else.
+  if (secrecy < (name == text::upper(name) ? Secrecy::kPossible : Secrecy::kLikely)) return std::nullopt;
+  return Hidden{value->begin, value->end, std::min(secrecy, Secrecy::kLikely)};
+}
+
+std::vector<Hidden> credentials_in(std::string_view line) {
+  const std::string lower = text::lower(line);
+  std::vector<Hidden> all;
+  for (std::size_t at = 0; at < line.size();) {
+    std::optional<Hidden> hidden = credential_at(lower, at);
+    if (!hidden) hidden = secret_variable_at(line, at);
+    at = hidden && hidden->begin < hidden->end ? all.emplace_back(*hidden).end : at + 1;
+  }
+  return all;
+}
+
 }  // namespace
 
 std::string redact_credentials(std::string_view line) {
-  const std::string lower = text::lower(line);
   std::string out;
-  for (std::size_t at = 0; at < line.size();) {
-    const std::optional<Hidden> hidden = credential_at(lower, at);
-    if (hidden && hidden->begin < hidden->end) {
-      out.append(line.substr(at, hidden->begin - at)).append(kRedacted);
-      at = hidden->end;
-    } else {
-      out += line[at++];
-    }
+  std::size_t copied = 0;
+  for (const Hidden& hidden : credentials_in(line)) {
+    out.append(line.substr(copied, hidden.begin - copied)).append(kRedacted);
+    copied = hidden.end;
   }
-  return out;
+  return out.append(line.substr(copied));
+}
+
+bool has_literal_credential(std::string_view line) {
+  constexpr std::size_t kShortest = 6;
+  return std::ranges::any_of(credentials_in(line), [line](const Hidden& hidden) {
+    const std::string_view value = text::trim_end(line.substr(hidden.begin, hidden.end - hidden.begin), ";)");
+    if (hidden.secrecy < Secrecy::kLikely || value.find_first_of("$`{%<*[") != kNowhere) return false;
+    if (hidden.secrecy == Secrecy::kCertain) return true;
+    const bool is_path = text::has(value, "/") && value == text::lower(value);
+    // Not the next word of a sentence, as in "basic checks".
+    const bool is_value = hidden.begin > 0 && text::has("=:\"'", line.substr(hidden.begin - 1, 1));
+    const bool is_random = value.find_first_of("0123456789") != kNowhere && !text::has(value, " ");
+    return value.size() >= kShortest && !text::has("-@~/", value.substr(0, 1)) && !is_path && (is_value || is_random);
+  });
 }
 
 }  // namespace chamber

@@ -6,6 +6,7 @@
 
 #include "harness/base/text.h"
 #include "harness/base/utf8.h"
+#include "harness/net/auth/redact.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/steps/shell_word.h"
 #include "scenarios/language/steps/step_list.h"
@@ -226,8 +227,9 @@ std::string start_of_command(const std::string& command) {
   constexpr std::size_t kMostShown = 48;
   const std::string whole = trimmed_output(command);
   const std::size_t end = whole.find('\n');
-  return utf8::shortened(without_controls(whole.substr(0, end), "") + (end == std::string::npos ? "" : " …"),
-                         kMostShown);
+  return utf8::shortened(
+      without_controls(redact_credentials(whole.substr(0, end)), "") + (end == std::string::npos ? "" : " …"),
+      kMostShown);
 }
 
 std::string step_name(const FaultEntry& step) {

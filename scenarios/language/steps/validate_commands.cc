@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "harness/base/text.h"
 #include "harness/cell/operator_node.h"
 #include "harness/cell/target_list.h"
+#include "harness/net/auth/redact.h"
 #include "harness/net/auth/secret_names.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/invariant.h"
@@ -20,13 +22,17 @@ class CommandValidation {
 
   void run() {
     bool has_operator = !scenario_.setup.empty();
-    for (const SetupEntry& entry : scenario_.setup) nodes_of(entry.parameters, false);
+    for (const SetupEntry& entry : scenario_.setup) {
+      nodes_of(entry.parameters, false);
+      refuse_secret(*entry.run, entry.run.source);
+    }
     for (const FaultEntry& fault : scenario_.faults) {
       if (is_step(fault)) step(fault);
       has_operator = has_operator || is_step(fault);
     }
     for (const CheckEntry& entry : scenario_.checks) {
       if (runs_in_rounds(entry.kind)) check(entry);
+      if (entry.kind == kCommandCheck) refuse_secret(*entry.subject, entry.subject.source);
       has_operator = has_operator || entry.kind == kCommandCheck;
     }
     for (const FaultEntry& fault : scenario_.faults) operator_in(fault, has_operator);
@@ -51,6 +57,16 @@ class CommandValidation {
     } else if (!has_operator) {
       mistakes_.add(to->source, "only a scenario with commands has the operator's node; add one, or name other nodes");
     }
+  }
+
+  void refuse_secret(const std::string& command, const document::Source& where) {
+    const std::vector<std::string> lines = text::split(command, '\n');
+    const auto line = std::ranges::find_if(lines, has_literal_credential);
+    if (line == lines.end()) return;
+    mistakes_.add(where,
+                  fmt::format("line {} of the command has a secret, and the run's plan stores commands; generate "
+                              "it, as in $(openssl rand -hex 16), or read it from a file under `directories`",
+                              line - lines.begin() + 1));
   }
 
   void variables(const Parameters& parameters) {
@@ -97,6 +113,9 @@ class CommandValidation {
 
   void step(const FaultEntry& fault) {
     nodes_of(fault.parameters, true);
+    for (const char* const key : {"command", "proof", "undo"}) {
+      if (const auto* const command = fault.parameters.find(key)) refuse_secret(to_text(**command), command->source);
+    }
     const auto* const undo = fault.parameters.find("undo");
     if (fault.length && undo == nullptr)
       mistakes_.add(fault.length->source, "a step without `undo` ends with its command; add `undo`, or remove `for`");

@@ -7,6 +7,7 @@
 #include "harness/base/text.h"
 #include "harness/base/utf8.h"
 #include "harness/net/auth/masking.h"
+#include "harness/net/auth/random_words.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/steps/commands.h"
 
@@ -84,7 +85,9 @@ TestRound judge_command(const CommandRun& run, const document::Parameters& keys)
   const std::string printed = language::trimmed_output(run.printed);
   const std::optional<double> number = run.is_cut ? std::nullopt : number_printed(printed);
   const std::string wrong = what_is_wrong(run.is_cut ? "…" + printed : printed, number, keys);
-  const std::string shown = number ? printable(printed, 160) : fmt::format("\"{}\"", printable(printed, 160));
+  const std::string shown = number
+                                ? printable(printed, 160)
+                                : fmt::format("\"{}\"", printable(without_random_words(printable(printed, 4096)), 160));
   return {.judgement = wrong.empty() ? Judgement::kPass : Judgement::kFail,
           .summary = wrong.empty() && printed.empty() ? run.summary() : fmt::format("it printed {}{}", shown, wrong),
           .value = number};

@@ -1,4 +1,4 @@
-#include "reports/logs/random_words.h"
+#include "harness/net/auth/random_words.h"
 
 #include <algorithm>
 #include <cstddef>
