@@ -1,5 +1,4 @@
-// Runs a user's command text so that it fails when its author would expect it. harness/docs/test-a-runbook.md has the
-// rules, under "The shell".
+// Gives a user's command text to the shell, unchanged. harness/docs/test-a-runbook.md has the rules, under "The shell".
 #pragma once
 
 #include <string>
@@ -8,8 +7,12 @@
 
 namespace chamber {
 
-// When a pipeline ends the shell, the last line of standard error has this, and then the members that failed.
-inline constexpr std::string_view kFailedInPipeline = "failed in the pipeline: ";
+// When a command ends the shell, standard error has this line: "failed at line 3 (141 0): head -1". The numbers are the
+// exit codes of a pipeline's members, and the command is the last of them.
+inline constexpr std::string_view kFailedAtLine = "failed at line ";
+
+// What to write instead, if the exit code or such a line of the output shows a death by SIGPIPE. Otherwise empty.
+[[nodiscard]] std::string advice_on_closed_pipe(int exit_code, std::string_view output);
 
 // An environment variable with the path of a file named psql that contains kPsqlWrapper. It gives ON_ERROR_STOP to a
 // psql that another program starts. Without it, only a psql that the text itself starts has that.

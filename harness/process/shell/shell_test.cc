@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "harness/base/random.h"
+#include "harness/base/text.h"
 #include "harness/process/process.h"
-#include "harness/process/shell/pipelines.h"
 
 namespace chamber {
 namespace {
@@ -36,32 +36,34 @@ class CommandShell : public testing::Test {
 TEST_F(CommandShell, FailsWhereItsAuthorExpectsIt) {
   for (const char* const text :
        {"false | cat", "echo a | no-such-filter | wc -l", "false &> /dev/null", "if [[ 7 -gt 5 ]]; then exit 1; fi",
-        "echo $NOT_SET", "a=$(false; echo a)", "a=$(false | cat)", "(echo a; echo b; exit 3) | head -1",
-        "(seq 100000; exit 3) | grep -q 1", "echo a | while read -r a; do false; echo $a; done", "seq 9 | grep -q a",
-        "f() { false | cat; echo a; }; f", "echo a | (exit 141)", "cat <<< a | { false; true; }", "false <<< a | cat",
-        "echo 'a", "if true; then"}) {
+        "echo $NOT_SET", "a=$(false | cat)", "(echo a; echo b; exit 3) | head -1", "(seq 100000; exit 3) | grep -q 1",
+        "echo a | while read -r a; do false; echo $a; done", "seq 9 | grep -q a", "f() { false | cat; echo a; }; f",
+        "echo a | (exit 141)", "cat <<< a | { false; true; }", "false <<< a | cat", "echo 'a", "if true; then"}) {
     const CommandOutput done = run(std::string(text) + "\necho went on");
     EXPECT_NE(done.status.code, 0) << text;
     EXPECT_THAT(done.output, testing::Not(testing::EndsWith("went on\n"))) << text;
   }
-  EXPECT_EQ(run("! seq 1000000 | grep -q 1").status.code, 1);
-  EXPECT_EQ(run("! yes | grep -q y").status.code, 1);
 }
 
-TEST_F(CommandShell, AReaderThatEndsEarlyFailsNothing) {
-  for (const char* const text :
-       {"yes 1 | head -1", "seq 1000000 | sed 1q", "yes 1 | cat | awk '{print; exit}' | cat",
-        "a=$(yes 1 | head -1); echo $a", "a=`yes 1 | head -1`; echo $a", "if yes | grep -q y; then echo 1; fi",
-        "until yes | grep -q y; do exit 1; done; echo 1", "yes | grep -q y && echo 1", "f() { yes 1 | head -1; }; f",
-        "(trap '' PIPE; seq 100000) | head -1", "{ while :; do printf '1\\n%99999s'; done; } 2>/dev/null | head -1"}) {
-    expect_prints(std::string(text) + "\necho went on", "1\nwent on\n");
+TEST_F(CommandShell, ADeathBySigpipeFailsAndSaysWhatToWrite) {
+  for (const char* const text : {"yes | head -1", "a=$(yes | head -1)", "yes | grep -q y", "yes | (head -1; exit 3)"}) {
+    const CommandOutput done = run(text);
+    EXPECT_NE(done.status.code, 0) << text;
+    EXPECT_THAT(advice_on_closed_pipe(done.status.code, done.output), testing::HasSubstr("SIGPIPE")) << text;
   }
+  const CommandOutput other = run("yes | head -1 || true\nfalse");
+  EXPECT_EQ(advice_on_closed_pipe(other.status.code, other.output), "");
+  expect_prints("seq 100000 | sed -n 1p; seq 100000 | grep 1 >/dev/null", "1\n");
 }
 
-TEST_F(CommandShell, NamesTheMembersThatFailed) {
-  EXPECT_EQ(run("echo a | grep -c b | cat").output, "0\nfailed in the pipeline: `grep -c b`\n");
-  EXPECT_EQ(run("true | true; a=$(false | grep 'a|b')").output, "failed in the pipeline: `false`, `grep 'a|b'`\n");
-  EXPECT_EQ(run("false | true || true; false").output, "");
+TEST_F(CommandShell, NamesTheLineThatFailed) {
+  EXPECT_EQ(run("true\necho a | grep -c b | cat").output, "0\nfailed at line 2 (0 1 0): cat\n");
+  EXPECT_EQ(run("false | true || true; set +e; false; exit 1").output, "");
+}
+
+TEST_F(CommandShell, BashGetsTheTextUnchanged) {
+  EXPECT_THAT(text::lines(run("set -x\necho a | cat").output), testing::UnorderedElementsAre("+ echo a", "+ cat", "a"));
+  expect_prints("f() { echo a | tr a b; }\nbash <<EOF\n$(declare -f f)\nf\nEOF", "b\n");
 }
 
 TEST_F(CommandShell, KeepsTheMeaningOfTheText) {
@@ -97,17 +99,10 @@ TEST_F(CommandShell, PsqlStopsAtAnError) {
 
 TEST_F(CommandShell, WithoutBashAPipelineNeedsPipefail) {
   options_.environment["PATH"] = directory_;
-  expect_prints("false || echo 'a | b'", "a | b\n");
+  expect_prints("false || echo a", "a\n");
   EXPECT_NE(run("echo $NOT_SET; true").status.code, 0);
   const bool has_pipefail = run("set -o pipefail").status.code == 0;
   EXPECT_EQ(run("false | true").status.code, has_pipefail ? 1 : 126);
-}
-
-TEST(ShellPipelines, AScriptThatCannotBeReadHasNone) {
-  for (const std::string& text : std::vector<std::string>{"a | 'b", "a | | b", "(a | b", "a | b; fi", "case a in",
-                                                          "[[ a", "a |", std::string(16'000, '(')}) {
-    EXPECT_FALSE(find_pipelines(text)) << text;
-  }
 }
 
 }  // namespace
