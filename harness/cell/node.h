@@ -5,6 +5,7 @@
 // /node/run. Paths in this header are relative to it.
 #pragma once
 
+#include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <map>
@@ -41,13 +42,24 @@ struct VolumeSpec {
   bool needs_direct_io = false;  // opened with O_DIRECT: on a disk where the memory file system can't do that
 };
 
-// How `systemctl` in a scenario's commands treats a process, as upstream's unit file says.
+// How `systemctl` in a scenario's commands treats a process, as upstream's unit file says. The defaults are systemd's.
 struct UnitSpec {
-  std::vector<std::string> names = {};  // the usual one first; none: that of the process
-  int reload_signal = 0;                // 0: it cannot be reloaded
-  bool notifies = false;                // Type=notify: a start returns when it listens
-  bool keeps_children = false;          // KillMode=process, with a timeout of 30 s
+  enum class Restart : std::uint8_t { kNo, kOnFailure, kAlways };
+
+  std::vector<std::string> names = {};         // the usual one first; none: that of the process
+  int reload_signal = 0;                       // 0: it cannot be reloaded
+  std::vector<std::string> reload_check = {};  // a command of ExecReload= that must succeed before the signal
+  bool notifies = false;                       // Type=notify
+  bool keeps_children = false;                 // KillMode=process
   int stop_signal = SIGTERM;
+  std::chrono::seconds start_timeout{90};
+  std::chrono::seconds stop_timeout{90};
+  Restart restart = Restart::kNo;
+  std::chrono::milliseconds restart_after{100};
+  std::size_t start_limit = 5;  // starts within `start_limit_interval`
+  std::chrono::seconds start_limit_interval{10};
+
+  static constexpr std::chrono::hours kInfinity{24 * 365};
 };
 
 // One program of a node. The first of a node is the server; the others are side-cars with the same address and files.
@@ -114,6 +126,10 @@ struct NodeSpec {
   // Directories of this machine that the node sees read-only, at the same paths (Capability::kHostPrograms). For a
   // pod they are those of its Kubernetes node.
   std::vector<std::string> host_directories = {};
+  // Not empty: why a partition from all other nodes does not cut it off, and what to write.
+  std::string why_never_isolated = {};
+  // Of `files`: in a local cell each also covers the machine's program of that name, so that its full path runs it too.
+  std::vector<std::string> replacements = {};
   // Connections to its own 127.0.0.1 that lead to another component, at the same port number.
   std::vector<Flow> loopback_forwards = {};
   // Where it is a pod: JSON with further `containers` and `volumes`, which Kubernetes alone runs. A container without

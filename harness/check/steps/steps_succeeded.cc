@@ -102,7 +102,12 @@ bool is_explained_by(const LostLoginNote& lost, const CheckResult& result, const
 }  // namespace
 
 Check steps_succeeded_check(std::size_t planned) {
-  return {kStepsSucceeded, [planned](const History& history) { return check_steps(history, planned); }};
+  return {.name = kStepsSucceeded,
+          .run = [planned](const History& history) { return check_steps(history, planned); },
+          .applies =
+              [planned](const History& history) {
+                return planned > 0 || std::ranges::count(history.events, kFalseClaim, &Event::subject) > 0;
+              }};
 }
 
 Check unless_login_lost(Check check) {

@@ -44,20 +44,100 @@ ssh app1 "sudo /bin/systemctl is-active web && sudo su - shop -c 'test -e in-its
 code() { "$@" && echo 0 || echo $?; }
 [ $(code ssh app1 exit 7) = 7 ]
 [ $(code ssh app1 systemctl restart nothing) = 5 ]
-[ $(code ssh app1 systemctl enable web) = 1 ]
-for host in localhost 127.0.0.1 harness web web-2; do [ $(code ssh $host true) = 255 ]; done
+ssh app1 'systemctl daemon-reload && systemctl is-enabled web && ! systemctl is-failed web && service web status'
+ssh app1 systemctl restart --no-block web
+until ssh app1 curl -fs localhost:8000/up; do sleep 0.1; done
+ssh app1 journalctl -u shop --since '5 min ago' | grep 'GET /up' >/dev/null
+echo 'exit 6' >/tmp/script
+[ $(code sudo su - postgres /tmp/script) = 6 ]
 )sh");
   add_runbook("- {name: restart, run: ./restart.sh}\n- {name: slow, run: sleep 3; echo slept}\n- {run: echo last}\n",
-              "hosts: {app1: web-0}\nunits: {shop: web}\n"
+              "hosts: {app1: web-0}\nunits: {shop: web, nothing: none}\n"
               "faults: [{when: {start_of: slow}, do: pause, target: web-0, for: 1s}]\n");
   const Ended ended = run("web");
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
   EXPECT_THAT(ended.err, testing::ContainsRegex("slow: started.*pause web-0.*\\| slept.*\\| last"));
-  EXPECT_THAT(ended.err, HasSubstr("\"localhost\" is no node of this cell"));
+}
+
+TEST_F(RunbookTest, ARefusalFailsTheStepWhateverTheScriptDoesWithIt) {
+  add_runbook("- {run: 'true'}\n");
+  ASSERT_EQ(chamber({"up", "web"}).code, 0);
+  const std::string cell = only_folder().filename();
+  for (const auto& [command, refusal] :
+       {std::pair("ssh localhost true", "is no node of this cell"), std::pair("ssh web-0 systemctl mask web", "'mask'"),
+        std::pair("ssh web-0 systemctl is-active nginx", "has no unit nginx"), std::pair("sudo -l", "sudo: "),
+        std::pair("env -i /bin/sh -c \"$(command -v journalctl) -k\"", "journalctl: ")}) {
+    add_runbook(fmt::format("- run: |\n    if {} 2>/dev/null; then echo yes; fi\n", command));
+    const Ended ended = run("web", {"--in", cell});
+    EXPECT_EQ(judgement_of("steps succeeded"), "fail") << command;
+    EXPECT_THAT(ended.out, HasSubstr(refusal)) << command;
+  }
+}
+
+TEST_F(RunbookTest, OutputThroughTeeIsWholeAndAllFilesShareOneLimit) {
+  add_web("");
+  add_web_scenario("12s", "", R"({command: "exec > >(sleep 0.2; cat); echo ok", prints: ok},
+ {command: "stat -c %d $STEP_DIR /tmp /dev/shm /node | sort -u | wc -l", prints: 1})");
+  const Ended ended = run("web");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+}
+
+TEST_F(RunbookTest, UnitsNotifyRestartAndCheckTheirFiles) {
+  add_scenario("real", R"(stack: {vault: 3, postgres: 1, dcs: 3, loadbalancer: 1}
+load: [{workload: vault.register, rate: 5/s}]
+steps:
+  - on: vault.standby.one
+    run: |
+      vault status | grep 'HA Mode.*standby'
+      systemctl kill -s KILL vault
+      if systemctl is-active vault; then exit 1; fi
+      until systemctl is-active vault; do sleep 0.5; done
+      until vault status; do xargs -n1 vault operator unseal <"$VAULT_SHARES_FILE" >/dev/null || sleep 0.5; done
+  - on: loadbalancer-0
+    run: |
+      systemctl reload haproxy
+      echo nonsense >>config/haproxy.cfg
+      if systemctl reload haproxy; then exit 1; fi
+      sed -i '$d' config/haproxy.cfg
+  - run: |
+      for host in dcs-0 dcs-1 dcs-2; do ssh $host systemctl stop etcd; done
+      if timeout 3 ssh dcs-0 systemctl start etcd; then exit 1; fi
+      ssh dcs-1 systemctl start etcd
+      ssh dcs-2 systemctl start etcd
+checks: [{linearizable: vault.register}]
+)");
+  const Ended ended = run("real");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+}
+
+TEST_F(RunbookTest, NoFileOfARunHasWhatAStepPrintedAndARotatedAuditLogCounts) {
+  add_scenario("real", R"(stack: {vault: 1}
+load: [{workload: vault.audited, rate: 10/s}]
+steps:
+  - on: vault-0
+    run: cd /node/audit; mv audit.log old; systemctl reload vault; until [ -s audit.log ]; do sleep 0.1; done; gzip old
+  - run: echo nbef-vq | tr b-z a-y | vault kv put secret/shop phrase=- >/dev/null; vault kv get secret/shop
+checks: [{audit_complete: vault.audited}]
+)");
+  const Ended ended = run("real");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  EXPECT_THAT(ended.err, testing::AllOf(HasSubstr("phrase"), Not(HasSubstr("made-up"))));
+  for (const auto& file : fs::recursive_directory_iterator(last_run())) {
+    const std::string text = file.is_regular_file() ? text_of(file) : "";
+    EXPECT_THAT(text, Not(HasSubstr("made-up"))) << file;
+  }
+}
+
+TEST_F(RunbookTest, AKeptCellOutlivesARunInIt) {
+  add_runbook("- {run: 'false'}\n");
+  const std::string cell = kept_cell_of(run("web", {"--keep", "--keep-for", "5s"}));
+  add_runbook("- {run: 'true'}\n");
+  const Ended ended = run("web", {"--in", cell});
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
 }
 
 TEST_F(RunbookTest, AServerThatNoScriptStartsAgainFailsTheRun) {
-  add_runbook("- {run: systemctl kill -s KILL web, on: web-1, target: web-1}\n");
+  add_runbook("- {run: systemctl kill -s KILL web, on: web-1, target: web-1}\n");  // it has no Restart=
   const Ended ended = run("web");
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
   EXPECT_EQ(judgement_of("nodes recovered"), "fail");
@@ -162,7 +242,7 @@ steps:
   - run: patronictl pause --wait
   - {run: 'systemctl stop patroni; pg_ctl status; systemctl start patroni', on: postgres-0}
   - {run: patronictl resume --wait, retry_for: 20s}
-  - {run: 'systemctl kill -s KILL patroni; if grep -sx postgres /proc/*/comm; then exit 1; fi', on: postgres-0}
+  - {run: 'systemctl kill -s KILL patroni; systemctl stop patroni; if grep -sx postgres /proc/*/comm; then exit 1; fi', on: postgres-0}
   - {run: systemctl start patroni, on: postgres-0}
 checks: [{no_lost_acks: postgres.append}]
 )");

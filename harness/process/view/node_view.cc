@@ -58,12 +58,13 @@ class NodeView {
     }
   }
 
-  Result<void> build() {
+  Result<void> build(const std::vector<std::string>& replacements) {
     CHAMBER_CHECK(enter_empty_root());
     for (const char* const tree : kSystemTrees) CHAMBER_CHECK(add_system(tree));
     CHAMBER_CHECK(cover("/cell/nodes"));
     CHAMBER_CHECK(bind("/proc", "/proc"));
     CHAMBER_CHECK(bind(folder_, "/node"));
+    for (const std::string& file : replacements) CHAMBER_CHECK(replace_program(folder_ / file));
     CHAMBER_CHECK(cover(kTmpOfNodes));
     CHAMBER_CHECK(add_tmp("of-" + folder_.filename().string(), "/tmp"));
     CHAMBER_CHECK(add_tmp("shared", kSharedTmp));
@@ -160,6 +161,15 @@ class NodeView {
     return fs::is_directory(outside(tree), missing) ? bind_read_only(tree) : Result<void>();
   }
 
+  Result<void> replace_program(const fs::path& file) {
+    for (const char* const directory : {"/usr/bin", "/usr/sbin", "/bin", "/sbin"}) {
+      const fs::path program = directory / file.filename();
+      if (std::error_code missing; fs::is_regular_file(fs::symlink_status(program, missing)))
+        CHAMBER_CHECK(bind(file, program));
+    }
+    return {};
+  }
+
   Result<void> add_tmp(const std::string& name, const fs::path& place) {
     const fs::path directory = fs::path(kTmpOfNodes) / name;
     if ((mkdir(outside(directory).c_str(), 0) != 0 && errno != EEXIST) || chmod(outside(directory).c_str(), 01777) != 0)
@@ -236,12 +246,13 @@ bool is_of_system(const fs::path& path) {
          !is_within(path, users_home());
 }
 
-Result<Fd> make_node_view(const fs::path& folder, const std::vector<std::string>& shown) {
+Result<Fd> make_node_view(const fs::path& folder, const std::vector<std::string>& shown,
+                          const std::vector<std::string>& replacements) {
   Result<Fd> made = fail(ErrorKind::kHarness, "not run");
   // A thread of its own: unshare(2) moves the calling thread, and it must not come back.
   std::thread([&] {
     made = [&]() -> Result<Fd> {
-      CHAMBER_CHECK(NodeView(folder, shown).build());
+      CHAMBER_CHECK(NodeView(folder, shown).build(replacements));
       Fd mounts(open("/proc/thread-self/ns/mnt", O_RDONLY | O_CLOEXEC));
       if (!mounts.valid()) return fail_errno(errno, "opening the mount namespace");
       return mounts;
@@ -254,6 +265,13 @@ std::string advice_on_hidden_path(std::string_view output, const std::vector<std
   constexpr std::size_t kMostBytes = 4096;
   constexpr std::string_view kAround = " \t\r\n'\"`:,;()[]=\xE2\x80\x98\x99";  // with the quotes of coreutils
   const fs::path home = users_home();
+  std::error_code unknown;
+  if (const fs::space_info space = fs::space(kTmpOfNodes, unknown);
+      !unknown && space.available < space.capacity / 20 && text::has(text::lower(output), "no space left on device")) {
+    return fmt::format(
+        "all files of the cell together may take {} MiB, which is half of the memory that chamber may use",
+        space.capacity >> 20U);
+  }
   const bool is_project_home = std::ranges::count(shown, home.string()) > 0;
   output.remove_prefix(output.size() - std::min(output.size(), kMostBytes));
   while (!output.empty()) {

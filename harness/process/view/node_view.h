@@ -30,10 +30,12 @@ inline constexpr const char* kHiddenHomesVariable = "CHAMBER_HIDDEN_HOMES";
 
 // In a cell: a mount namespace in which /node is `folder`. The `shown` files and directories are at their own paths,
 // because a virtual environment works only there. One that contains the user's home is shown without it. kInput when
-// the service user may not read one.
-Result<Fd> make_node_view(const std::filesystem::path& folder, const std::vector<std::string>& shown);
+// the service user may not read one. Each of the `replacements`, a file in `folder`, covers the program of its name.
+Result<Fd> make_node_view(const std::filesystem::path& folder, const std::vector<std::string>& shown,
+                          const std::vector<std::string>& replacements = {});
 
-// In a cell: a line that says how to show the first hidden path that this output names. Empty if it names none.
+// In a cell: a line that says how to show the first hidden path that this output names. Or one that names the
+// limit of the cell's files, if the output shows that it was reached. Otherwise empty.
 [[nodiscard]] std::string advice_on_hidden_path(std::string_view output, const std::vector<std::string>& shown);
 
 }  // namespace chamber

@@ -12,8 +12,10 @@
 #include "harness/base/eventually.h"
 #include "harness/base/log.h"
 #include "harness/base/not_run.h"
+#include "harness/base/random.h"
 #include "harness/base/secrets.h"
 #include "harness/base/text.h"
+#include "harness/check/recovery/no_crash.h"
 #include "harness/history/notes.h"
 #include "harness/process/shell/shell.h"
 #include "scenarios/language/invariant.h"
@@ -92,6 +94,7 @@ Result<std::unique_ptr<Steps>> Steps::start(const RunRequest& request) {
   for (const auto& [unit, own] : request.plan.units) names.units[without_unit_suffix(unit)] = without_unit_suffix(*own);
   CHAMBER_CHECK(
       node->begin_run(std::move(names), request.plan.resumes_at.has_value(), Deadline::in(kOwnCommandTimeout)));
+  node->programs().units().supervise(true);
   CHAMBER_CHECK(steps->require_programs());
   CHAMBER_CHECK(steps->require_plain_scripts());
   CHAMBER_CHECK(steps->run_setup());
@@ -121,7 +124,9 @@ Result<void> Steps::run_setup() {
       if (done.exit_code == 0) continue;
       return fail(
           ErrorKind::kInput, "{}: the setup command {}, so nothing was tested; {}", entry.run.source.text(),
-          done.exit_code ? fmt::format("exited with code {}", *done.exit_code) : "timed out",
+          !done.refusal.empty() ? "was refused: " + done.summary()
+          : done.exit_code      ? fmt::format("exited with code {}", *done.exit_code)
+                                : "timed out",
           done.output.empty() ? "it printed nothing" : "it printed:\n" + last_lines_of(done.output + done.advice));
     }
     CHAMBER_CHECK(operator_.note_setup(identity, Deadline::in(kOwnCommandTimeout)));
@@ -189,9 +194,22 @@ Result<void> Steps::require_plain_scripts() {
   return {};
 }
 
+void Steps::stop_recording() {
+  operator_.tell_of_units(nullptr);
+  operator_.programs().units().supervise(false);
+}
+
 void Steps::record_into(Recorder& recorder) {
-  operator_.tell_of_units([&recorder](const std::string& node, const std::string& unit, bool is_start) {
-    recorder.event(EventKind::kNote, std::string(is_start ? kUnitStartedNote : kUnitStoppedNote) + node, unit);
+  operator_.tell_of_units([&recorder](const UnitEvent& event) {
+    if (event.kind != UnitEvent::Kind::kExited) {
+      const bool is_start = event.kind == UnitEvent::Kind::kStarted;
+      recorder.event(EventKind::kNote, std::string(is_start ? kUnitStartedNote : kUnitStoppedNote) + event.node,
+                     event.unit);
+      return;
+    }
+    const bool is_exit = !event.end.exit || !is_crash(*event.end.exit);
+    recorder.event(EventKind::kNote, kCrashNote,
+                   crash_note({event.node, event.unit + " ended with " + event.end.ended_how, is_exit}));
   });
   recorder_ = &recorder;
   claims_ = std::make_unique<StepClaims>(request_, recorder);
@@ -226,6 +244,8 @@ Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::str
   Substrate& substrate = request_.platform.substrate();
   ProcessSpec process = CHAMBER_TRY(process_for(command, node));
   CommandOptions options{Deadline::in(command.timeout), stop, true};
+  const std::string caller = process.environment[kCallerVariable] = random_hex(8);
+  options.refusal = [&] { return operator_.programs().take_refusal(caller); };
   if (command.live != nullptr) options.on_output = std::bind_front(&LiveOutput::add, command.live);
   if (command.may_leave_processes) {
     options.keep_open = [this](Fd pipe) {
@@ -254,7 +274,9 @@ Result<CommandRun> Steps::run(const PlannedCommand& command, const std::string& 
     if (tries != nullptr) *tries = count;
     CommandRun done = CHAMBER_TRY(try_once(command, node, stop));
     const bool is_good = command.is_good ? command.is_good(done) : done.exit_code == 0;
-    if (is_good || last_try.expired() || !sleep_until(last_try.within(kBetweenTries).at(), request_.stop)) return done;
+    if (is_good || !done.refusal.empty() || last_try.expired() ||
+        !sleep_until(last_try.within(kBetweenTries).at(), request_.stop))
+      return done;
   }
 }
 
@@ -308,8 +330,12 @@ std::unique_ptr<Fault> Steps::make_step(std::size_t index, const std::vector<std
     if (made.key == "proof") {
       planned.retry_for = {};
       planned.may_leave_processes = false;
-      made.run = [this, planned](const std::string& node, const std::stop_token& stop) {
-        return run(planned, node, stop);
+      made.run = [this, planned](const std::string& node, const std::stop_token& stop) -> Result<CommandRun> {
+        CommandRun done = CHAMBER_TRY(run(planned, node, stop));
+        if (done.refusal.empty()) return done;
+        // A proof is also expected to fail.
+        recorder_->event(EventKind::kNote, kFalseClaim, "a `proof` was refused: " + done.summary());
+        return fail(ErrorKind::kInput, "{}: {}", planned.text.source.text(), done.summary());
       };
       return made;
     }
@@ -363,6 +389,7 @@ void Steps::remove(std::size_t index, Instant start, const std::vector<std::stri
   // The end of the fault that killed a node must not bring it back.
   const auto keep_down = [this](const std::string& node) {
     const std::lock_guard lock(mutex_);
+    operator_.programs().units().supervise(false, node);
     HeldProcesses& processes = request_.platform.substrate().processes();
     if (removed_.insert(node).second && processes.is_held(node)) processes.hold(node);
   };
@@ -382,6 +409,9 @@ void Steps::remove(std::size_t index, Instant start, const std::vector<std::stri
 Result<void> Steps::finish() {
   if (request_.stop.stop_requested()) return {};
   claims_->verify_rollbacks();
+  if (const std::string refusal = operator_.programs().take_refusal({}); !refusal.empty())
+    recorder_->event(EventKind::kNote, kFalseClaim,
+                     "a process that a command started was refused: " + printable(refusal, 300));
   for (const LostLoginNote& lost : logins_.finish())
     recorder_->event(EventKind::kNote, lost.subject(), lost.why, std::max(lost.since, recorder_->origin()));
   return {};

@@ -46,7 +46,7 @@ class Steps {
   // Once, before the load. The recorder must outlive every later call.
   void record_into(Recorder& recorder);
   // Before the recorder is closed: a process in the background may still call `systemctl`.
-  void stop_recording() { operator_.tell_of_units(nullptr); }
+  void stop_recording();
 
   // The step with this index in the plan's faults. Without `on` it runs on the operator's node.
   [[nodiscard]] std::unique_ptr<Fault> make_step(std::size_t index, const std::vector<std::string>& targets,
