@@ -120,9 +120,36 @@ Result<void> write_gate_files(const fs::path& out, const Gate& gate, const Evide
   return write_whole(out / "gate.intoto.json", render_gate_statement(evidence, verdict, inputs));
 }
 
+// After an error, a pipeline must not publish or sign an earlier verdict.
+Result<void> remove_earlier_verdict(const GateOptions& options) {
+  Result<void> done;
+  for (const char* const name : {"gate.json", "gate.md", "gate.html", "gate.intoto.json"}) {
+    const fs::path file = options.out / name;
+    std::error_code problem;
+    const auto is_it = [&](const fs::path& input) { return fs::equivalent(input, file, problem); };
+    if (is_it(options.rules) || std::ranges::any_of(options.results, is_it)) {
+      done = fail(ErrorKind::kInput, "the gate would overwrite its input {}; choose another --out", file.string());
+    } else if (!fs::remove(file, problem) && problem && fs::exists(file)) {
+      done = fail(ErrorKind::kInput, "{} cannot be replaced: {}", file.string(), problem.message());
+    }
+  }
+  return done;
+}
+
+Result<void> require_same_release(const Evidence& evidence, const std::string& release) {
+  for (const matrix::CaseResult& test : evidence.cases) {
+    for (const matrix::Attempt& attempt : test.attempts) {
+      const std::string tested = attempt.facts.origin.value_or(RunOrigin()).release;
+      if (release.empty() || tested.empty() || tested == release) continue;
+      return fail(ErrorKind::kInput, "{} tested the release {}, and not {}; give the gate the results of {}", test.id,
+                  document::quote(tested), document::quote(release), document::quote(release));
+    }
+  }
+  return {};
+}
+
 Result<int> judge_gate(const GateOptions& options) {
-  // After an error, a pipeline must not sign the statement of an earlier verdict.
-  if (std::error_code none; !options.out.empty()) fs::remove(options.out / "gate.intoto.json", none);
+  if (!options.out.empty()) CHAMBER_CHECK(remove_earlier_verdict(options));
   const Day today = CHAMBER_TRY(today_of(options));
   const fs::path file = CHAMBER_TRY(rules_file(options.rules));
   const std::string rules = CHAMBER_TRY(document::read_text(file));
@@ -135,6 +162,7 @@ Result<int> judge_gate(const GateOptions& options) {
   inputs.ci_job = ci_job_url(servers::Surroundings::of_process());
   for (const fs::path& path : options.results) given.push_back(CHAMBER_TRY(given_at(path, inputs.results)));
   Evidence evidence = CHAMBER_TRY(evidence_of(given));
+  CHAMBER_CHECK(require_same_release(evidence, inputs.release));
   const GateResult verdict = results_place(options.common).empty()
                                  ? judge(gate, evidence, today)
                                  : CHAMBER_TRY(judge_with_store(gate, evidence, today, options.common, inputs.release));

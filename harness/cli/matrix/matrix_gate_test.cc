@@ -43,6 +43,7 @@ class GateBaseline : public testing::Test {
       test.values.back() = "failover/vault-step-down";
       test.attempts[0].started = fmt::format("2026-11-{:02}T12:00:00.000Z", day_);
       test.attempts[0].facts.seed += day_;
+      if (names_release_) test.attempts[0].facts.origin.emplace().release = tag;
       test.attempts[0].facts.budgets[0].observed =
           outage_s + (test.values[0] == "production" ? more_in_production_s : 0);
     }
@@ -59,10 +60,19 @@ class GateBaseline : public testing::Test {
     return fmt::format("{}exit {}", testing::internal::GetCapturedStdout(), code);
   }
 
+  int gate_into_root(const std::string& rules) {
+    GateOptions options{.common = common(), .rules = root_ / rules, .results = {root_ / "v1"}, .out = root_};
+    options.today = "2026-11-21";
+    return gate_command(options);
+  }
+  [[nodiscard]] const fs::path& root() const { return root_; }
+
   void pass_first_release() {
     run_release("v1", 2.0);
     ASSERT_THAT(gate("v1", "first.yaml"), HasSubstr("exit 0"));
   }
+
+  bool names_release_ = false;
 
  private:
   [[nodiscard]] CommonOptions common() const {
@@ -74,6 +84,24 @@ class GateBaseline : public testing::Test {
   fs::path root_ = fs::temp_directory_path() / ("chamber-gate-" + random_hex(6));
   std::uint64_t day_ = 0;
 };
+
+TEST_F(GateBaseline, NoEarlierYesSurvivesAnErrorAndTheRulesAreNeverOverwritten) {
+  run_release("v1", 2.0);
+  ASSERT_EQ(gate_into_root("first.yaml"), 0);
+  ASSERT_TRUE(fs::exists(root() / "gate.html"));
+  EXPECT_EQ(gate_into_root("missing.yaml"), 2);
+  for (const char* const name : {"gate.html", "gate.md", "gate.json"}) EXPECT_FALSE(fs::exists(root() / name)) << name;
+  fs::copy_file(root() / "first.yaml", root() / "gate.json");
+  EXPECT_EQ(gate_into_root("gate.json"), 2);
+  EXPECT_EQ(fs::file_size(root() / "gate.json"), fs::file_size(root() / "first.yaml"));
+}
+
+TEST_F(GateBaseline, TheRunsOfAnotherReleaseAreRefused) {
+  names_release_ = true;
+  pass_first_release();
+  ::setenv("CI_COMMIT_TAG", "v2", 1);
+  EXPECT_THAT(gate("v1", "first.yaml"), testing::EndsWith("exit 2"));
+}
 
 TEST_F(GateBaseline, IsNeverTheReleaseItself) {
   pass_first_release();
