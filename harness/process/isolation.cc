@@ -125,7 +125,7 @@ Result<void> build_dev(const fs::path& new_root) {
   // PostgreSQL's shared memory files would outlive a killed cell in the machine's own /dev/shm.
   const fs::path shm = new_root / "dev/shm";
   if (!fs::is_directory(shm)) return {};
-  return mount_at("tmpfs", shm, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777");
+  return bind_tree(new_root / fs::path(kTmpOfNodes).relative_path() / "shm", shm);
 }
 
 // Each path beside where its links lead. By path, so that a folder comes before those inside it: the way to an inner
@@ -183,12 +183,15 @@ Result<void> build_root(const IsolationOptions& options) {
   CHAMBER_CHECK(make_folder("/tmp/new-root"));
   if (syscall(SYS_pivot_root, "/tmp", "/tmp/old-root") != 0) return refused(StartStep::kPivotRoot, errno, "pivot_root");
   if (chdir("/") != 0) return fail_errno(errno, "entering the new root");
-  CHAMBER_CHECK(mount_at("tmpfs", new_root, "tmpfs", MS_NODEV, "mode=0755"));
+  // Every writable directory of the cell and its nodes is in this one file system.
+  const std::string size = options.most_file_bytes == 0 ? "50%" : std::to_string(options.most_file_bytes);
+  CHAMBER_CHECK(mount_at("tmpfs", new_root, "tmpfs", MS_NOSUID | MS_NODEV, ("mode=0755,size=" + size).c_str()));
   CHAMBER_CHECK(bind_top_level(old_root, new_root));
   for (const char* name : {"proc", "cell", "node"}) CHAMBER_CHECK(make_folder(new_root / name));
-  for (const fs::path& tmp : {new_root / "tmp", new_root / fs::path(kTmpOfNodes).relative_path()}) {
+  const fs::path of_nodes = new_root / fs::path(kTmpOfNodes).relative_path();
+  for (const fs::path& tmp : {new_root / "tmp", of_nodes, of_nodes / "shm"}) {
     CHAMBER_CHECK(make_folder(tmp));
-    CHAMBER_CHECK(mount_at("tmpfs", tmp, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777"));
+    if (chmod(tmp.c_str(), 01777) != 0) return fail_errno(errno, "changing the mode of {}", tmp.string());
   }
   CHAMBER_CHECK(build_etc(old_root, new_root));
   CHAMBER_CHECK(build_dev(new_root));

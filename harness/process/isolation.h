@@ -22,6 +22,7 @@ struct IsolationOptions {
   std::vector<int> inherited;                       // descriptors that stay open in it, under the same numbers
   std::vector<std::filesystem::path> keep_visible;  // files and folders needed inside although under /tmp or /dev/shm
   bool die_with_parent = true;                      // killed when the calling thread's process dies
+  std::size_t most_file_bytes = 0;                  // of all files in the cell's memory; 0: half of the machine's
 };
 
 enum class Privilege { kRoot, kUserNamespace };

@@ -15,6 +15,7 @@
 #include "fixtures/servers/stand_in.h"
 #include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/base/home.h"
+#include "harness/base/log.h"
 #include "harness/base/not_run.h"
 #include "harness/base/random.h"
 #include "harness/base/whole_file.h"
@@ -80,6 +81,12 @@ std::vector<RunRecord::Platform::Fact> facts_of(const std::vector<Clue>& clues) 
   std::vector<RunRecord::Platform::Fact> facts;
   for (const Clue& clue : clues) facts.push_back({clue.fact, clue.seen_in, clue.affects});
   return facts;
+}
+
+// A CI job keeps the run's directory, but not always its terminal.
+void store_error(const fs::path& folder, const Error& error) {
+  if (const Result<void> stored = write_whole(folder / "error.txt", error.message() + "\n"); !stored)
+    log::warn("{}", stored.error());
 }
 
 // The cell compares the settings, but it cannot read the files that they name.
@@ -245,7 +252,7 @@ Result<PlanRunEnd> run_in_cell(const PlanRun& asked, const fs::path& cell, Progr
   note_origin(run);
   CHAMBER_CHECK(require_same_files(run.plan, cell));
   if (const std::string until = kept_until(cell); !until.empty())
-    progress.line(fmt::format("this cell ends by itself at {}, also during a run", until));
+    progress.line(fmt::format("this cell ends by itself at {}, or when this run has ended", until));
   if (const auto platform = CHAMBER_TRY(platform_in(cell))) CHAMBER_CHECK(adapt_to(*platform, run, progress));
   RunFolder folder =
       CHAMBER_TRY(RunFolder::create(run.out.empty() ? new_run_path(run.common.runs, *run.plan.name) : run.out));
@@ -262,8 +269,9 @@ Result<PlanRunEnd> run_in_cell(const PlanRun& asked, const fs::path& cell, Progr
   }();
   break_clean_up(folder.path(), run.plan);
   const Result<void> cleaned = folder.close();
-  if (!ran) return tl::unexpected(ran.error());
-  return conclude_run(run, folder.path(), cleaned, progress);
+  if (ran) return conclude_run(run, folder.path(), cleaned, progress);
+  store_error(folder.path(), ran.error());
+  return tl::unexpected(ran.error());
 }
 
 Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
@@ -336,6 +344,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   const Result<void> cleaned = cell->close();
   if (cleaned) progress.line(fmt::format("down in {}", human(now() - closing)));
   if (!ran) {
+    store_error(run_folder, ran.error());
     progress.line(fmt::format("logs: {}", (run_folder / "logs").string()));
     return tl::unexpected(ran.error());
   }

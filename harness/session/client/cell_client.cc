@@ -89,9 +89,18 @@ Result<json> CellConnection::command(const json& request, const CellEvent& on_ev
   }
 }
 
-void CellConnection::mask_logs() {
+bool CellConnection::mask_logs() {
   const auto masked = command({{"do", "mask_logs"}}, {}, {}, Deadline::in(std::chrono::seconds(15)));
-  if (!masked) log::warn("the cell's logs may contain secrets: {}", masked.error());
+  if (!masked)
+    log::warn("the servers' logs are removed, because their secrets could not be masked: {}", masked.error());
+  return masked.ok();
+}
+
+Result<void> remove_logs(const fs::path& cell) {
+  std::error_code problem;
+  fs::remove_all(cell / "logs", problem);
+  if (problem) return fail_errno(problem.value(), "removing the unmasked logs in {}", cell.string());
+  return {};
 }
 
 Result<void> CellConnection::hold() {

@@ -38,7 +38,8 @@ class CellConnection {
   Result<void> hold();
 
   // Has the cell remove its secrets from its logs, which outlive it. Warns if it does not.
-  void mask_logs();
+  // If it fails, call remove_logs() when the cell has ended.
+  [[nodiscard]] bool mask_logs();
 
  private:
   Channel channel_;
@@ -89,5 +90,7 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request);
 Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, const Stack& stack,
                                                    const std::optional<kubernetes::PlatformFile>& platform,
                                                    const CellEvent& on_event);
+
+Result<void> remove_logs(const std::filesystem::path& cell);
 
 }  // namespace chamber

@@ -267,10 +267,11 @@ class KindCell final : public OwnedCell {
 
   Result<void> end() {
     open_ = false;
-    if (connection_) connection_->mask_logs();
+    const bool is_masked = !connection_ || connection_->mask_logs();
     connection_.reset();
     keeper_.shut_down();  // it now does what it would do if we died
     const auto ended = process_.wait(Deadline::in(stop_timeout_));
+    if (!is_masked) CHAMBER_CHECK(remove_logs(folder_.path()));
     if (!ended)
       return tl::unexpected(
           ended.error().context(fmt::format("removing the cluster within {} (timeouts.stop)", human(stop_timeout_))));

@@ -3,6 +3,7 @@
 
 #include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/base/log.h"
+#include "harness/history/memory_limit.h"
 #include "harness/net/listener.h"
 #include "harness/process/cgroup_cleaner.h"
 #include "harness/process/isolation.h"
@@ -51,14 +52,16 @@ class LocalCell final : public OwnedCell {
  private:
   Result<void> end() {
     open_ = false;
-    connection_.mask_logs();
+    const bool is_masked = connection_.mask_logs();
     // Process 1 takes everything with it; there is nothing that a gentler way would save.
     CHAMBER_CHECK(process_.signal(SIGKILL));
     const auto ended = process_.wait(Deadline::in(stop_timeout_));
     if (!ended)
       return tl::unexpected(
           ended.error().context(fmt::format("ending the cell within {} (timeouts.stop)", human(stop_timeout_))));
-    return folder_.close(kind::remove_outside());
+    const Result<void> removed = is_masked ? Result<void>() : remove_logs(folder_.path());
+    CHAMBER_CHECK(folder_.close(kind::remove_outside()));
+    return removed;
   }
 
   RunFolder folder_;
@@ -88,6 +91,7 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request) {
   isolation.inherited = host.listener_fds;
   isolation.inherited.push_back(host.lock_fd);
   isolation.inherited.push_back(host.control_fd);
+  isolation.most_file_bytes = usable_memory() / 2;
   isolation.keep_visible = request.keep_visible;
   // By itself, too: the cell has a /tmp of its own, and the machine's is never shown in its place.
   isolation.keep_visible.push_back(folder.path().parent_path());

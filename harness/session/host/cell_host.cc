@@ -68,7 +68,7 @@ class CellHost {
     if (!on_kind_) run_before_servers();
     std::jthread acceptor([&] { accept_all(*listener); });
     const std::jthread expiry([this](const std::stop_token& stop) {
-      while (now() < kept_until_.load()) {
+      while (runs_ > 0 || now() < kept_until_.load()) {
         if (!sleep_until(now() + std::chrono::seconds(1), stop)) return;
       }
       cell_.expire();
@@ -138,9 +138,12 @@ class CellHost {
       }
       if (worker.joinable()) worker.join();
       worker = std::jthread([this, &channel, &busy, request = std::move(*message)](const std::stop_token& stop) {
+        const int is_run = request.body.value("do", "") == "run" ? 1 : 0;
+        runs_ += is_run;
         const auto answer = obey(channel, request, stop);
         busy.store(false);
         reply(channel, answer ? *answer : error_json(answer.error()));
+        runs_ -= is_run;
         if (request.body.value("do", "") == "down" && answer) end();
       });
     }
@@ -188,6 +191,7 @@ class CellHost {
   std::condition_variable ended_;
   std::atomic<bool> detached_ = false;
   std::atomic<bool> ending_ = false;
+  std::atomic<int> runs_ = 0;  // a kept cell waits for them
   std::atomic<Instant> kept_until_ = Instant::max();
 };
 
