@@ -79,6 +79,8 @@ class LinkHarm : public NodeFault {
     return links_.connect_time(probe.from, probe.to, probe.port, Deadline::in(longest));
   }
 
+  [[nodiscard]] bool is_from_all() const { return with_api_server_; }
+
   LinkRule link_;
 
  private:
@@ -96,6 +98,10 @@ class Partition final : public LinkHarm {
   Result<std::string> prove(const std::stop_token&) override {
     // A connection needs both directions, so a cut of either shows. The time is short: a SYN that is lost stays lost.
     constexpr Duration kLongest = milliseconds(250);
+    for (const NodeSpec& node : substrate_.nodes()) {
+      if (is_from_all() && link_.port == 0 && contains(request_.targets, node.name) && !node.why_never_isolated.empty())
+        return fail(ErrorKind::kSystem, "{} is not cut off: {}", node.name, node.why_never_isolated);
+    }
     for (const Probe& probe : open_before_) {
       const auto tried = try_way(probe, kLongest);
       if (tried) return fail(ErrorKind::kSystem, "{} still reaches port {} of {}", probe.from, probe.port, probe.to);

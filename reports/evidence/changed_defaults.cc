@@ -27,13 +27,15 @@ std::string configuration_words(const NodeSpec& node) {
 std::string configured_value(const NodeSpec& node, const UpstreamDefault& known, bool is_fast) {
   if (!known.fixed.empty()) return is_fast ? known.fixed : known.upstream;
   const std::vector<std::string> words = text::words(configuration_words(node));
-  const auto value = std::ranges::search(words, text::words(known.setting)).end();
-  return value == words.end() ? known.upstream : *value;
+  const auto found = std::ranges::search(words, text::words(known.setting));
+  if (!found.empty() && !known.shown.empty()) return known.shown;
+  return found.end() == words.end() ? known.upstream : *found.end();
 }
 
 }  // namespace
 
-std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<NodeSpec>& nodes, bool is_fast) {
+std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<NodeSpec>& nodes, bool is_fast,
+                                                           bool has_pods) {
   std::vector<RunRecord::ChangedDefault> changed;
   std::set<std::string> components;
   for (const NodeSpec& node : nodes) {
@@ -44,7 +46,13 @@ std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<Nod
       continue;
     }
     for (const UpstreamDefault& known : *defaults) {
-      const std::string value = configured_value(node, known, is_fast);
+      const auto has_process = [&](const NodeSpec& one) {
+        return !one.found && std::ranges::count(one.processes, known.process, &ProcessSpec::name) > 0;
+      };
+      const auto other = std::ranges::find_if(nodes, has_process);
+      if ((!known.process.empty() && other == nodes.end()) || (known.only_in_pods && !has_pods)) continue;
+      const std::string value =
+          known.only_in_pods ? known.shown : configured_value(known.process.empty() ? node : *other, known, is_fast);
       if (value != known.upstream && !known.affects.empty())
         changed.push_back({known.server, known.setting, value, known.upstream, known.affects});
     }

@@ -11,7 +11,7 @@ namespace chamber {
 
 // The values are read from the configuration that the nodes were given. User-deployed nodes are left out.
 [[nodiscard]] std::vector<RunRecord::ChangedDefault> changed_defaults_of(const std::vector<NodeSpec>& nodes,
-                                                                         bool is_fast = true);
+                                                                         bool is_fast = true, bool has_pods = false);
 
 // Those of the built-in CloudNativePG, whose pods have no files of chamber's. Empty for any other run.
 [[nodiscard]] std::vector<RunRecord::ChangedDefault> changed_defaults_of_operator(const RunRecord& record,
