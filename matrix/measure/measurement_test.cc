@@ -120,8 +120,8 @@ TEST(RunDowntime, IsTheLongestOutageAndTheLargestLossOfEachWorkload) {
                                               {20, 21, false, "", {}}};
   result.observed.workloads.emplace_back().name = "w2";
   const Facts facts = attempt_of(result).facts;
-  EXPECT_THAT(facts.downtimes.at(0),
-              testing::FieldsAre("w", 9, false, 8.0, false, testing::SizeIs(1), 7U, LossState::kLost, ""));
+  EXPECT_THAT(facts.downtimes.at(0), testing::FieldsAre("w", 9, false, 8.0, false, testing::SizeIs(1), 7U,
+                                                        LossState::kLost, "", testing::_, std::nullopt));
   EXPECT_FALSE(facts.downtimes.at(1).lost_writes);
   EXPECT_TRUE(facts.missed_only_limits);
 }

@@ -78,7 +78,7 @@ TEST(Answer, SaysThatAFaultHitOnlyOneProgram) {
 TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
   Report report = judged_report(test_slow_history(), {});
   report.plan.failover_s["postgres"] = 52;
-  report.plan.faults[0] = {.kind = "kill", .length_s = 10};
+  report.plan.faults[0] = {"", "", "", "kill", 10};
   FaultSpan& fault = report.timeline.faults.emplace_back();
   std::tie(fault.kind, fault.start_s, fault.end_s, fault.proved) = std::tuple("kill", 2, 12, true);
   fault.nodes = {"postgres-0"};

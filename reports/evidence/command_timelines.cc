@@ -8,6 +8,7 @@
 #include "harness/check/service/passes.h"
 #include "harness/check/steps/step_notes.h"
 #include "harness/net/auth/masking.h"
+#include "harness/net/auth/random_words.h"
 #include "scenarios/language/steps/commands.h"
 
 namespace chamber {
@@ -56,7 +57,7 @@ CommandTimelines command_timelines(const History& history, const Verdict& verdic
                          .took_s = seconds(note.took),
                          .exit_code = note.exit_code,
                          .tries = note.tries,
-                         .output = filtered(note.output),  // a history before 0.10.0 has more
+                         .output = without_random_words(note.output),  // for a history before 0.10.0
                          .ending = note.ending(),
                          .command = masked(command_of_step(note, plan))});
   }

@@ -120,6 +120,7 @@ void FaultSchedule::start_steps() {
   };
   const auto await_nodes = [this] {
     Platform& platform = request_.platform;
+    if (context_.steps != nullptr) context_.steps->recover_restarted(Deadline(recovery_deadline().value_or(now())));
     const ExaminationOptions options{
         .patience = std::max(recovery_deadline().value_or(now()) - now(), Duration()),
         .given_up = given_up(),

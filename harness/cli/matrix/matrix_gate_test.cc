@@ -61,9 +61,8 @@ class GateBaseline : public testing::Test {
   }
 
   int gate_into_root(const std::string& rules) {
-    GateOptions options{.common = common(), .rules = root_ / rules, .results = {root_ / "v1"}, .out = root_};
-    options.today = "2026-11-21";
-    return gate_command(options);
+    return gate_command(
+        {.common = common(), .rules = root_ / rules, .results = {root_ / "v1"}, .out = root_, .today = "2026-11-21"});
   }
   [[nodiscard]] const fs::path& root() const { return root_; }
 

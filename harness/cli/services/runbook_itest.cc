@@ -92,7 +92,6 @@ steps:
       systemctl kill -s KILL vault
       if systemctl is-active vault; then exit 1; fi
       until systemctl is-active vault; do sleep 0.5; done
-      until vault status; do xargs -n1 vault operator unseal <"$VAULT_SHARES_FILE" >/dev/null || sleep 0.5; done
   - on: loadbalancer-0
     run: |
       systemctl reload haproxy

@@ -199,6 +199,19 @@ void Steps::stop_recording() {
   operator_.programs().units().supervise(false);
 }
 
+void Steps::recover_restarted(Deadline deadline) {
+  for (const std::string& node : operator_.programs().units().restarted_nodes()) {
+    if (removed().contains(node)) continue;
+    const Result<void> recovered =
+        eventually({node + " to be restarted", deadline, request_.stop}, [&]() -> Result<void> {
+          if (request_.platform.substrate().processes().stopped_by_command(node).empty())
+            return request_.platform.recover(node, {request_.stop, deadline});
+          return fail(ErrorKind::kUnavailable, "it is stopped");
+        });
+    if (!recovered) log::warn("{}", recovered.error());  // the examination fails it
+  }
+}
+
 void Steps::record_into(Recorder& recorder) {
   operator_.tell_of_units([&recorder](const UnitEvent& event) {
     if (event.kind != UnitEvent::Kind::kExited) {

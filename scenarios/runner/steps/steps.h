@@ -47,6 +47,8 @@ class Steps {
   void record_into(Recorder& recorder);
   // Before the recorder is closed: a process in the background may still call `systemctl`.
   void stop_recording();
+  // After the last step: a server that Restart= has started gets the help that follows a `kill`, such as key shares.
+  void recover_restarted(Deadline deadline);
 
   // The step with this index in the plan's faults. Without `on` it runs on the operator's node.
   [[nodiscard]] std::unique_ptr<Fault> make_step(std::size_t index, const std::vector<std::string>& targets,
