@@ -42,6 +42,11 @@ std::optional<Hidden> value_after_key(std::string_view line, std::size_t at) {
                       (written.size() <= 3 && text::number<int>(written));
     return prose && word ? std::nullopt : std::optional(value);
   }
+  constexpr std::string_view kTracedQuote = R"('\'')";  // as `set -x` prints one
+  if (line.substr(first).starts_with(kTracedQuote)) {
+    const std::size_t begin = first + kTracedQuote.size();
+    return Hidden{begin, std::min(line.find(quote, begin), line.size())};
+  }
   const bool escaped = line[first - 1] == '\\';
   std::size_t end = first + 1;
   while (end < line.size() && line[end] != quote) end += !escaped && line[end] == '\\' ? 2 : 1;
@@ -96,8 +101,15 @@ std::optional<Hidden> secret_variable_at(std::string_view line, std::size_t at) 
   if (rest.starts_with("Unseal Key ") || rest.starts_with("Recovery Key "))
     return value_after_key(line, std::min(line.find(':', at), line.size()));
   const std::string_view name(rest.begin(), std::ranges::find_if_not(rest, is_of_name));
-  const auto value = text::has(name, "_") ? value_after_key(line, at + name.size()) : std::nullopt;
+  // A single word, such as "pass", is also prose, or the name of a counter.
+  constexpr std::size_t kShortestOfWord = 4;
+  const bool is_word = !text::has(name, "_");
+  const std::string_view after = rest.substr(name.size());
+  if (name.empty() || name == "PWD" || (is_word && !after.starts_with('=') && !after.starts_with("\": \"")))
+    return std::nullopt;
+  const auto value = value_after_key(line, at + name.size());
   const Secrecy secrecy = value ? secrecy_of(name) : Secrecy::kNone;
+  if (is_word && (secrecy != Secrecy::kCertain || value->end - value->begin < kShortestOfWord)) return std::nullopt;
   // In lower case, such a name as primary_key is more often something else.
   if (secrecy < (name == text::upper(name) ? Secrecy::kPossible : Secrecy::kLikely)) return std::nullopt;
   return Hidden{value->begin, value->end, std::min(secrecy, Secrecy::kLikely)};
@@ -114,6 +126,30 @@ std::vector<Hidden> credentials_in(std::string_view line) {
   return all;
 }
 
+// A refusal stops the user, so it needs more than a mask does: a certain name, or a value that looks random.
+bool is_literal(std::string_view line, const Hidden& hidden) {
+  constexpr std::size_t kShortest = 6;
+  constexpr std::size_t kShortestToken = 24;
+  const std::string_view value = text::trim_end(line.substr(hidden.begin, hidden.end - hidden.begin), ";)");
+  const std::string_view before = line.substr(0, hidden.begin);
+  const auto is_open = [&](char quote) { return std::ranges::count(before, quote) % 2 == 1; };
+  // The quote ends a pattern, as in `grep 'token:' file`.
+  if ((before.ends_with('\'') && !is_open('\'')) ||
+      (before.ends_with('"') && !before.ends_with("\\\"") && !is_open('"')))
+    return false;
+  const bool expands = !before.ends_with("='") || is_open('"') || value.starts_with('$');
+  if (value.find_first_of(expands ? "$`{%<*[" : "{") != kNowhere) return false;
+  if (hidden.secrecy == Secrecy::kCertain) return true;
+  const bool is_path = text::has(value, "/") && value == text::lower(value);
+  if (value.size() < kShortest || text::has("-@~/", value.substr(0, 1)) || is_path) return false;
+  const bool has_digit = value.find_first_of("0123456789") != kNowhere && !text::has(value, " ");
+  const std::string_view key = text::trim_end(before, "\\\"' =:");
+  // Without a sign it may be the next word of a sentence, as in "the token expired".
+  if (secrecy_of(key.substr(key.find_last_of(" \"'") + 1)) == Secrecy::kCertain)
+    return has_digit || before.substr(key.size()) != " ";
+  return has_digit && value.size() >= (value.find_first_of("-.") == kNowhere ? kShortestToken / 2 : kShortestToken);
+}
+
 }  // namespace
 
 std::string redact_credentials(std::string_view line) {
@@ -127,17 +163,7 @@ std::string redact_credentials(std::string_view line) {
 }
 
 bool has_literal_credential(std::string_view line) {
-  constexpr std::size_t kShortest = 6;
-  return std::ranges::any_of(credentials_in(line), [line](const Hidden& hidden) {
-    const std::string_view value = text::trim_end(line.substr(hidden.begin, hidden.end - hidden.begin), ";)");
-    if (hidden.secrecy < Secrecy::kLikely || value.find_first_of("$`{%<*[") != kNowhere) return false;
-    if (hidden.secrecy == Secrecy::kCertain) return true;
-    const bool is_path = text::has(value, "/") && value == text::lower(value);
-    // Not the next word of a sentence, as in "basic checks".
-    const bool is_value = hidden.begin > 0 && text::has("=:\"'", line.substr(hidden.begin - 1, 1));
-    const bool is_random = value.find_first_of("0123456789") != kNowhere && !text::has(value, " ");
-    return value.size() >= kShortest && !text::has("-@~/", value.substr(0, 1)) && !is_path && (is_value || is_random);
-  });
+  return std::ranges::any_of(credentials_in(line), [line](const Hidden& hidden) { return is_literal(line, hidden); });
 }
 
 }  // namespace chamber

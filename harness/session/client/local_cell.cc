@@ -59,7 +59,7 @@ class LocalCell final : public OwnedCell {
     if (!ended)
       return tl::unexpected(
           ended.error().context(fmt::format("ending the cell within {} (timeouts.stop)", human(stop_timeout_))));
-    const Result<void> removed = is_masked ? Result<void>() : remove_logs(folder_.path());
+    Result<void> removed = is_masked ? Result<void>() : remove_logs(folder_.path());
     CHAMBER_CHECK(folder_.close(kind::remove_outside()));
     return removed;
   }
