@@ -455,7 +455,8 @@ LoadProgress OpenLoop::Engine::progress() const {
           .rate = window_rate_,
           .p99 = window_p99_,
           .rate_wanted = begun_ ? schedule_.rate_at(since) : 0,
-          .since_begin = since};
+          .since_begin = since,
+          .probes_fail = probes_.are_failing()};
 }
 
 Histogram LoadSummary::latency() const {

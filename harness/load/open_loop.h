@@ -64,6 +64,7 @@ struct LoadProgress {
   Duration p99 = {};          // of their latencies, from the intended start
   double rate_wanted = 0;     // by the schedule, now
   Duration since_begin = {};  //
+  bool probes_fail = false;
 };
 
 struct LoadSummary {

@@ -93,6 +93,8 @@ Shape<OutageSpan> outage_span_shape() {
       .required("only", &O::only, any_text(), "The one kind of operation that was down for the whole time, or empty.")
       .optional("only_slow", &O::only_slow, flag(), "true: every request was served, but late.")
       .optional("at_least_because", &O::at_least_because, any_text(), "Not empty: why its length is a lower bound.")
+      .optional("complete_s", &O::complete_s, any_number(), "Of a partial outage: the longest time without service.")
+      .optional("partial_share", &O::partial_share, any_number(), "The share of the rest in which connections failed.")
       .required("parts", &O::parts, many(outage_part_shape()), "They add up to the outage.");
 }
 

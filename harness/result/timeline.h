@@ -85,6 +85,9 @@ struct OutageSpan {
   std::uint64_t succeeded = 0;        // of those, late or in time
   bool only_slow = false;             // every request and probe was served
   std::string at_least_because = {};  // why it would last longer on the user's platform; usually empty
+  // Both only if some new connections were served in it: the longest time without any, and how much of the rest failed.
+  std::optional<double> complete_s = {};
+  std::optional<double> partial_share = {};
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };

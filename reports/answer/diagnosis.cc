@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/base/text.h"
 #include "harness/check/events/event_notes.h"
 #include "harness/document/quantity.h"
 #include "reports/answer/data_loss.h"
@@ -99,6 +100,18 @@ RunDiagnosis diagnose_standby_read(const Report& report, const Symptom& symptom)
   }
 }
 
+// Empty for an outage without a long partial part.
+std::string stale_endpoint_cause(const Report& report, const OutageSpan& outage) {
+  if (!outage.complete_s || 2 * *outage.complete_s > outage.length_s()) return "";
+  std::string cause =
+      "Only some new connections failed, as they do while a dead server stays an endpoint of a Service.";
+  for (const auto& warning : report.record.platform.value_or(RunRecord::Platform()).remarks) {
+    if (text::has(warning.text, "stale endpoint"))  // house: it only chooses which warning is quoted
+      add_sentence(cause, as_sentence(fmt::format("There is a warning about {}: {}", warning.seen_in, warning.text)));
+  }
+  return cause;
+}
+
 RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   if (RunDiagnosis standby = diagnose_standby_read(report, symptom); !standby.headline.empty()) return standby;
   if (symptom.kind == ViolationClass::kLost && symptom.violation != nullptr) {
@@ -110,6 +123,7 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   if (outage == nullptr) return {symptom.text};
   const std::string zone = lost_zone_cause(report, subject_of_check(*symptom.check), outage->start_s, outage->end_s);
   if (!zone.empty()) return {symptom.text, zone};
+  if (const std::string stale = stale_endpoint_cause(report, *outage); !stale.empty()) return {symptom.text, stale};
   const OutageAdvice advice = outage_advice(*outage);
   return {symptom.text, advice.cause, advice.next, command_setting(report, advice.overrides)};
 }
@@ -222,6 +236,23 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
   return {"No checks ran.", "", "Add a check to the scenario."};
 }
 
+// A named budget follows the platform's own settings, so it is no objective. Its formula is a sum, such as
+// "smartShutdownTimeout 180 s + failoverDelay 0 s".
+std::string origin_of_limit(const Report& report, const std::string& workload) {
+  for (const CheckResult& check : report.verdict.results) {
+    if (!report.record.platform || !check.budget || check.budget->name != "outage " + workload) continue;
+    std::string_view formula = check.budget->source;
+    text::take_until(formula, ":");
+    for (const std::string& term : text::split(formula, '+')) {
+      const std::vector<std::string> words = text::words(term);
+      if (words.size() == 3 && 2 * text::number<double>(words[1]).value_or(0) > check.budget->limit)
+        return fmt::format(", which is only what your {} allows", words[0]);
+    }
+    if (!formula.empty()) return ", which is only what your settings allow";
+  }
+  return "";
+}
+
 RunDiagnosis diagnose_pass(const Report& report) {
   if (report.record.broken_on_purpose) {
     return {"No check noticed that the system was broken on purpose.", "", "Add or tighten a check."};
@@ -248,7 +279,9 @@ RunDiagnosis diagnose_pass(const Report& report) {
   diagnosis.headline = fmt::format(
       "Every check passed. {} {}{}.", workload->was_only_slow() ? "Requests were slow for" : "The longest outage was",
       seconds_text(longest->length_s()),
-      limit && longest->length_s() <= *limit ? ", within the limit of " + seconds_text(*limit) : "");
+      limit && longest->length_s() <= *limit
+          ? ", within the limit of " + seconds_text(*limit) + origin_of_limit(report, workload->name)
+          : "");
   const bool is_limited = std::ranges::any_of(report.verdict.results, [&](const CheckResult& check) {
     return check.is("outage") && check.subject() == workload->name &&
            (check.scope().empty() || (check.budget && check.budget->limit >= longest->length_s()));
@@ -257,7 +290,8 @@ RunDiagnosis diagnose_pass(const Report& report) {
     diagnosis.next = workload->was_only_slow() ? "If the delay matters, limit it with a `latency` or `outage` check."
                                                : "No `outage` check limits this downtime. Add one if it matters.";
   }
-  diagnosis.evidence = outage_advice(*longest).cause;
+  diagnosis.evidence = stale_endpoint_cause(report, *longest);
+  if (diagnosis.evidence.empty()) diagnosis.evidence = outage_advice(*longest).cause;
   add_sentence(diagnosis.evidence, cycle_risk_sentence(report));
   return diagnosis;
 }

@@ -101,6 +101,12 @@ double load_length_s(const Timeline& timeline) {
 std::string extent_of_outage(const OutageSpan& outage) {
   const std::uint64_t ok = outage.succeeded;
   const std::uint64_t all = outage.requests;
+  if (outage.partial_share) {
+    const std::string part = fmt::format("{:.0f} % of new connections failed", 100 * *outage.partial_share);
+    if (outage.complete_s.value_or(0) == 0) return " (" + part + ")";
+    return fmt::format(" (completely for {}, and in the other {}, {})", seconds_text(*outage.complete_s),
+                       seconds_text(outage.length_s() - *outage.complete_s), part);
+  }
   if (!outage.only.empty()) return outage.only == "connect" ? " (new connections)" : " (" + outage.only + " requests)";
   if (all == 0 || 4 * ok < all) return "";
   return ok == all ? " (requests were answered late)"

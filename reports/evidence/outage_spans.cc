@@ -1,6 +1,7 @@
 #include "reports/evidence/outage_spans.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "harness/check/baseline/baseline.h"
 #include "harness/check/service/kinds.h"
@@ -38,6 +39,24 @@ void count_requests(const History& history, const std::vector<const Operation*>&
   span.succeeded = count.all - count.failed;
 }
 
+// Probes come faster after a refusal. So each counts for the time before it, which its own outcome did not choose.
+void measure_partial(const History& history, const std::string& workload, const Outage& outage, OutageSpan& span) {
+  Instant last = outage.from;
+  Duration failed{};
+  Duration in_a_row{};
+  Duration complete{};
+  for (const Operation* const probe : load_in_order(probes_of(history, workload))) {
+    if (probe->intended < outage.from || probe->intended > outage.to) continue;
+    const Duration weight = probe->intended - std::exchange(last, probe->intended);
+    failed += served(history, *probe) ? Duration() : weight;
+    in_a_row = served(history, *probe) ? Duration() : in_a_row + weight;
+    complete = std::max(complete, in_a_row);
+  }
+  if (complete < 4 * kSustainedFor) complete = {};  // by chance
+  span.complete_s = seconds(complete);
+  span.partial_share = seconds(failed - complete) / seconds(std::max(outage.length() - complete, Duration(1)));
+}
+
 // chamber's help shortens the outage during which it comes. For the component's own clients it also shortens later
 // ones, which would have met a node that was still down.
 std::string shortening_help(const History& history, const std::string& workload, const Outage& outage) {
@@ -66,6 +85,7 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
       count_requests(judged, load, outage, span);
       span.only_slow = outage.was_only_slow() && span.succeeded == span.requests;
       span.only = outage.kind.value_or("");
+      if (outage.is_partial) measure_partial(judged, workload.name, outage, span);
       span.at_least_because = shortening_help(history, workload.name, outage);
       span.parts = splitter->split(workload.name, span.start_s, span.end_s);
     }

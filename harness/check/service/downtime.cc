@@ -207,7 +207,6 @@ struct DowntimeFinder {
 
   void add(RequestStream stream, const std::optional<std::string>& kind, double stray_rate = 0) {
     constexpr std::size_t kLeastGroup = 3;
-    // With one node down some probes fail, so only an unbroken run of them counts.
     const bool are_probes = kind == to_string(Function::kConnect);
     const Duration window = are_probes ? Duration::zero() : rule.window;
     for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/false)) {
@@ -229,6 +228,46 @@ struct DowntimeFinder {
         for (const std::size_t i : group) add_stray(stream[i], stream[group.back()], kind);
       }
     }
+  }
+
+  // A chain of failed probes is one outage if it has several short runs of failures that the load does not share:
+  //
+  //     probes   ..xxxxxxxxxxxx.x..xx.x...x.xx......      ..xxxxxxxxxx......xxxxxxxxxx....x...
+  //     outages    [--------------------------]             [--------]      [--------]
+  void add_partial(const RequestStream& probes, double stray_rate) {
+    constexpr std::size_t kMostBetween = 15;  // with a third refused, one gap in 650 is longer
+    std::vector<std::vector<std::size_t>> chains;
+    for (std::size_t i = 0; i < probes.size(); ++i) {
+      if (!probes[i].failed) continue;
+      if (chains.empty() || i - chains.back().back() > kMostBetween + 1) chains.emplace_back();
+      chains.back().push_back(i);
+    }
+    for (const std::vector<std::size_t>& chain : chains) {
+      if (!is_scattered(probes, chain) || is_chance_cluster(chain, probes.size(), stray_rate)) continue;
+      constexpr std::size_t kShowTheEnd = 4;
+      Outage period{probes[chain.front()].at, relief(probes[chain.back()]), end_after(probes[chain.back()].at),
+                    chain.size()};
+      if (probes.size() - chain.back() <= kShowTheEnd) period.end = std::max(period.end, Outage::End::kUnconfirmed);
+      period.kind = to_string(Function::kConnect);
+      period.is_partial = true;
+      found.push_back(period);
+    }
+  }
+
+  [[nodiscard]] bool is_scattered(const RequestStream& probes, std::span<const std::size_t> chain) const {
+    constexpr std::size_t kLeastRuns = 4;
+    constexpr std::size_t kLongRun = 8;
+    constexpr std::size_t kMostServedForEach = 8;
+    const auto is_alone = [&](std::size_t i) {
+      const auto next = std::ranges::upper_bound(load, probes[i].at, {}, &TimedRequest::at);
+      return next != load.begin() && next != load.end() && next->is_good() && std::prev(next)->is_good();
+    };
+    std::size_t runs = 0;
+    for (std::size_t first = 0, end = 1; first < chain.size(); first = end++) {
+      while (end < chain.size() && chain[end] == chain[end - 1] + 1) ++end;
+      runs += end - first < kLongRun && std::ranges::any_of(chain.subspan(first, end - first), is_alone) ? 1 : 0;
+    }
+    return runs >= kLeastRuns && chain.back() + 1 - chain.front() - chain.size() <= kMostServedForEach * runs;
   }
 
   // The first answer to a request of any kind that was intended at this instant or later.
@@ -362,6 +401,7 @@ void absorb(Outage& period, const Outage& later) {
   period.failed = unserved + period.held_up;
   period.to = std::max(period.to, later.to);
   period.end = std::max(period.end, later.end);
+  period.is_partial = period.is_partial || later.is_partial;
 }
 
 }  // namespace
@@ -410,6 +450,7 @@ std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRul
   std::erase_if(answered, [](const TimedRequest& probe) { return probe.failed; });
   for (TimedRequest& probe : connections) probe.slow = false;
   for (const auto* stream : {&connections, &answered}) finder.add(*stream, std::string(to_string(Function::kConnect)));
+  if (rule.share >= DowntimeRule().share) finder.add_partial(connections, stray_rate);
   return std::move(finder.found);
 }
 

@@ -10,6 +10,7 @@
 //    last request. So neither a backlog that drains nor one request that hangs on prolongs an outage.
 // 5. Slow requests that go on outside the faults, without their waits shrinking, are down for all that time.
 // 6. Any other bad request is a stray. It is an outage only if the requests after it were not served in time either.
+// 7. Probes are too few for a window, so failures of some of them are joined by the number of probes between them.
 #pragma once
 
 #include <cstdint>
@@ -48,6 +49,7 @@ struct Outage {
   std::uint64_t held_up = 0;
   std::optional<std::string> kind = {};  // only this kind was down for most of the time; none: any kind
   bool is_slowdown = false;              // by rule 5
+  bool is_partial = false;               // by rule 7, for some of its time
   [[nodiscard]] Duration length() const { return to - from; }
   [[nodiscard]] bool was_only_slow() const { return held_up > 0 && failed == held_up; }
 };

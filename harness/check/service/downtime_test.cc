@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <cmath>
+
 #include "harness/check/recovery/recovery.h"
 #include "harness/check/recovery/served_again.h"
 #include "harness/check/service/outage.h"
@@ -198,6 +200,51 @@ Load troubled(Random& random, bool only_refuse = false) {
   Load load(rate, static_cast<std::uint32_t>(2 + random.below(rate)));
   for (std::uint64_t left = 1 + random.below(3); left > 0; --left) worsen(load, random, only_refuse);
   return load;
+}
+
+// Two a second, and four times as many after a refusal.
+Load& with_probes(Load& load, const std::function<bool(double)>& is_refused) {
+  for (double at = 0.01; at < 40;) {
+    Operation& probe = load.history.probes.emplace_back(load.history.operations.front());
+    probe.function = Function::kConnect;
+    probe.intended = probe.start = Load::at(at);
+    probe.end = probe.start + Load::span(Load::kFast);
+    probe.outcome = is_refused(at) ? Outcome::kFail : Outcome::kOk;
+    at += probe.outcome == Outcome::kOk ? 0.5 : 0.125;
+  }
+  return load;
+}
+
+TEST(Downtime, SomeRefusedConnectionsCountForAllTheirTime) {
+  for (const std::uint64_t seed : test_seeds()) {
+    Random random(seed);
+    for (const double share : {0.5, 0.34}) {
+      int whole = 0;
+      for (int round = 0; round < 100; ++round) {
+        Load load = Load(20).refuse(5, 10);
+        with_probes(load, [&](double at) { return at >= 5 && at < 31 && (at < 10 || random.chance(share)); });
+        whole += longest(load) > 21 ? 1 : 0;
+        ASSERT_LT(longest(load), 26.2) << seed;
+      }
+      EXPECT_GE(whole, 85) << seed;  // the rest have 5 s without a refusal, by chance
+    }
+  }
+}
+
+TEST(DowntimeProperty, CleanOutagesStayApartAndAStrayProbeChangesNothing) {
+  for_random_cases([](Random& random) {
+    const double length = 0.8 + 3 * random.unit();
+    const double period = length + 2 + 2 * random.unit();
+    const double stray = 38 * random.unit();
+    const bool hits_load = length < 1.8 || random.chance(0.5);
+    Load load(20);
+    for (int i = 0; i < 4 && hits_load; ++i) load.refuse(5 + i * period, 5 + i * period + length);
+    with_probes(load, [&](double at) {
+      const bool is_down = at >= 5 && at < 5 + 4 * period && std::fmod(at - 5, period) < length;
+      return is_down || (at >= stray && at < stray + 0.125);
+    });
+    EXPECT_NEAR(longest(load), length, 0.8);
+  });
 }
 
 TEST(DowntimeProperty, IsNeverShorterThanASilence) {
