@@ -199,12 +199,13 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   const language::FaultSpec* const spec = language::standard_vocabulary().fault(*entry_.kind);
   if (spec != nullptr && spec->only_observes)
     context_.recorder.event(EventKind::kNote, std::string(kOnlyObserves), subject_);
+  context_.show(subject_, true);
   if (const Result<void> applied = apply(fault, random); !applied) {
+    context_.show(subject_, false);
     not_completed(fault, applied.error(), started_);
     return {};
   }
   record(EventKind::kFaultStart, "", started_);
-  context_.show(subject_, true);
   outcome.proof = prove_and_wait(fault, round_trip);
   const std::map<std::string, std::string> notes = fault.notes();
   const Instant undo_at = now();

@@ -1,5 +1,8 @@
 # exit: 0
 # prints: replaced seal "transit"
+# prints: StatefulSet chamber-transit/chamber-transit: added
 # can run: vault-leader-killed
+# can run: transit-provider-down
+# not run: rekey-under-load
 source:
   - {manifests: safe.yaml, namespace: team}
