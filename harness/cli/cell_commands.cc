@@ -58,8 +58,14 @@ void say_up(const UpOptions& options, const std::string& id, const json& bring_u
   std::fflush(stdout);
 }
 
-Result<Stack> stack_to_bring_up(const UpOptions& options, const matrix::ChosenEnvironment& environment) {
+Result<Stack> stack_to_bring_up(const UpOptions& options, const matrix::ChosenEnvironment& environment,
+                                const Target& target) {
   Stack stack = CHAMBER_TRY(stack_named(options.stack, options.overrides, environment));
+  if (target.platform()) {
+    std::vector<std::string> whole = CHAMBER_TRY(target.whole_platform(stack, is_profile(options.stack)));
+    whole.insert(whole.end(), options.overrides.begin(), options.overrides.end());
+    return stack_named(options.stack, whole, environment);
+  }
   if (options.on != kLocal && options.on != kKind) return stack;
   std::vector<std::string> overrides =
       CHAMBER_TRY(installed_version_overrides(stack, options.common.servers, options.on == kKind));
@@ -80,7 +86,8 @@ Result<int> up(const UpOptions& options) {
   } else {
     const auto environment = CHAMBER_TRY(
         matrix::choose_environment(options.common.environment, options.on, language::standard_vocabulary()));
-    Stack stack = CHAMBER_TRY(stack_to_bring_up(options, environment));
+    const Target target = CHAMBER_TRY(Target::parse(options.on));
+    Stack stack = CHAMBER_TRY(stack_to_bring_up(options, environment, target));
     if (!names_platform(options.on))
       announce_setup(CHAMBER_TRY(resolved_stack_named(options.stack, options.overrides, environment)), environment,
                      options.overrides, progress);
@@ -89,7 +96,6 @@ Result<int> up(const UpOptions& options) {
     const StartCell request{.folder = options.out.empty() ? new_run_path(options.common.runs, "cell") : options.out,
                             .keep_visible = CHAMBER_TRY(visible_paths(options.common.servers)),
                             .stop_timeout = timeouts.stop};
-    const Target target = CHAMBER_TRY(Target::parse(options.on));
     CHAMBER_CHECK(admit_data(stack, target, request.folder));
     auto cell = CHAMBER_TRY(
         target.start_cell(request, stack, options.common.servers, [&](const json& event) { progress.event(event); }));

@@ -28,7 +28,7 @@ struct RunOptions {
   std::string keep_for = "30m";
   std::string from;  // a step
 };
-int run_command(const RunOptions& options);
+int run_command(const RunOptions& given);
 
 struct ChaosOptions {
   CommonOptions common;

@@ -2,6 +2,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "fixtures/substrates/kind/cluster/cluster.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/environment/environment_lines.h"
 #include "harness/cli/results_command.h"
@@ -9,6 +10,7 @@
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/plan_run.h"
+#include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
 #include "harness/session/real_timing.h"
 #include "harness/session/target.h"
@@ -36,6 +38,14 @@ Result<Stack> stack_of_cell(const RunOptions& options) {
   CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
   const json answer = CHAMBER_TRY(connection.command({{"do", "stack"}}));
   return stack_from_json(answer.at("stack"));
+}
+
+// The --on that made the cell.
+Result<std::string> substrate_of_cell(const RunOptions& options) {
+  const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
+  const std::optional<TeamPlatform> platform = CHAMBER_TRY(platform_in(cell));
+  if (platform && !platform->is_built_in) return fs::proximate(platform->path).string();
+  return fs::exists(cell / kind::kKubeconfig) ? kKind : kLocal;
 }
 
 Result<std::vector<std::string>> timing_overrides(const RunOptions& options, const language::Plan& plan) {
@@ -111,9 +121,15 @@ Result<int> print_harms(const PlanRun& run, Progress& progress) {
 
 }  // namespace
 
-int run_command(const RunOptions& options) {
+int run_command(const RunOptions& given) {
+  RunOptions options = given;
   if (!options.until.empty() && !options.in.empty()) {
     return report_error(Error(ErrorKind::kInput, "--until is for a cell of its own; leave out --in"));
+  }
+  if (!options.in.empty()) {
+    const auto on = substrate_of_cell(options);
+    if (!on) return report_error(on.error());
+    options.on = *on;
   }
   const auto environment =
       matrix::choose_environment(options.common.environment, options.on, language::standard_vocabulary());

@@ -11,7 +11,7 @@ namespace {
 Result<language::PlanRequest> request_of_stack(const std::string& name, const std::vector<std::string>& overrides,
                                                const matrix::ChosenEnvironment& environment) {
   Result<language::PlanRequest> request = language::PlanRequest{.file = name, .text = fmt::format("stack: {}\n", name)};
-  if (name != "production" && name != "minimal") request = CHAMBER_TRY(language::Catalogue::open()).request(name);
+  if (!is_profile(name)) request = CHAMBER_TRY(language::Catalogue::open()).request(name);
   if (!request) {
     return fail(ErrorKind::kInput, "there is no stack '{}'; use production, minimal, or a scenario's name: {}", name,
                 request.error());
@@ -22,6 +22,10 @@ Result<language::PlanRequest> request_of_stack(const std::string& name, const st
 }
 
 }  // namespace
+
+bool is_profile(const std::string& name) {
+  return name == "production" || name == "minimal";
+}
 
 Result<Stack> stack_named(const std::string& name, const std::vector<std::string>& overrides,
                           const matrix::ChosenEnvironment& environment) {

@@ -10,6 +10,8 @@
 
 namespace chamber {
 
+[[nodiscard]] bool is_profile(const std::string& name);
+
 // "production", "minimal", or a scenario whose stack it is; with `overrides` as a scenario takes them:
 // "stack.vault.nodes=5".
 [[nodiscard]] Result<Stack> stack_named(const std::string& name, const std::vector<std::string>& overrides = {},

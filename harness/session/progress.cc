@@ -111,7 +111,10 @@ void Progress::load(const nlohmann::json& event) {
   const double at = event.at("at_s");
   const double of = event.at("of_s");
   const auto faults = event.at("faults").get<std::vector<std::string>>();
-  const std::string active = faults.empty() ? "no fault" : fmt::format("{}", fmt::join(faults, "; "));
+  std::string active = faults.empty() ? "no fault" : fmt::format("{}", fmt::join(faults, "; "));
+  for (const auto& workload : event.at("workloads")) {
+    if (workload.value("probes_fail", false)) active += "; new connections fail for " + workload.value("name", "");
+  }
   if (style_ == ProgressStyle::kTerminal) {
     block_ = fit(fmt::format("{:6.1f}s  {:.0f} of {:.0f} s  {}", seconds(now() - begin_), at, of, active)) + "\n";
     block_ += fit(fmt::format("{:>22} {:>7} {:>7} {:>8} {:>7} {:>6} {:>7} {:>7}", "", "done/s", "target", "p99 ms",

@@ -128,6 +128,23 @@ Result<Stack> Target::stack_for(language::Plan plan) const {
   return language::cell_stack(plan);
 }
 
+Result<std::vector<std::string>> Target::whole_platform(const Stack& named, bool replaces_it) const {
+  CHAMBER_CHECK(require_platform());
+  std::map<std::string, std::size_t> nodes;
+  for (const std::string& component : foreseen_->built_in) {
+    if (replaces_it && named.nodes(component) > 0) nodes[component] = static_cast<std::size_t>(named.nodes(component));
+  }
+  for (const FoundComponent& found : foreseen_->components) {
+    if (found.replaces_ours && !found.is_controller && (replaces_it || named.nodes(found.component) == 0))
+      nodes[found.component] = found.pods.size();
+  }
+  std::vector<std::string> overrides;
+  // Only a cluster shows what a `run` source installs.
+  if (replaces_it && foreseen_->whole && !nodes.empty()) overrides.emplace_back("stack={}");
+  for (const auto& [component, count] : nodes) overrides.push_back(fmt::format("stack.{}.nodes={}", component, count));
+  return overrides;
+}
+
 Stack Target::to_supply(const Stack& asked) const {
   Stack stack = settled(definitions(), asked, substrate_->has(Capability::kPods));
   if (const auto built_in = BuiltInOperator::of(stack)) stack = built_in->to_supply(platform_.has_value());

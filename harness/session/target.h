@@ -48,6 +48,8 @@ class Target {
   [[nodiscard]] Result<std::vector<std::string>> lacks(const language::Plan& plan) const;
   // The plan's stack, without the built-in components that the platform is known not to need.
   [[nodiscard]] Result<Stack> stack_for(language::Plan plan) const;
+  // With a platform file: the overrides that add its components to the stack, or that leave only them.
+  [[nodiscard]] Result<std::vector<std::string>> whole_platform(const Stack& named, bool replaces_it) const;
   // What this machine lacks for the stack, with what to do: servers; for kind Docker, images, memory, disk.
   Result<void> require_machine(const Stack& stack, const GivenServers& given) const;
   // kHarness, "not run: …", when the plan would test a stand-in that nobody asked for. Where that shows only in the

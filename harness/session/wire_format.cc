@@ -38,7 +38,8 @@ nlohmann::json live_json(const LiveView& view) {
                          {"ok", load.counts.ok},
                          {"fail", load.counts.fail},
                          {"unknown", load.counts.unknown},
-                         {"dropped", load.counts.dropped}});
+                         {"dropped", load.counts.dropped},
+                         {"probes_fail", load.probes_fail}});
   }
   return {{"event", "live"},
           {"at_s", seconds(view.at)},

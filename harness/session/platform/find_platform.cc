@@ -130,7 +130,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                     .kubernetes_nodes = platform.kubernetes_nodes,
                     .kubernetes_zones = platform.fill_in.zones,
                     .built_in = platform.built_in,
-                    .changes = preparation.changes};
+                    .changes = preparation.changes,
+                    .path = fs::absolute(platform.file).string()};
   const PodServices services = pod_services(stack);
   const Deadline deadline = Deadline::in(kRollout);
   std::optional<Deadline> for_jobs;

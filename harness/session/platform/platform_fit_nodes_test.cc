@@ -73,12 +73,16 @@ TEST(NodeCounts, APlanThatBecomesInvalidIsNotRun) {
               testing::StartsWith("your vault has too few nodes: \"raft.election_budget\" needs at least 2 nodes"));
 }
 
-TEST(SmallPlatforms, AutoUnsealIsTestedWithTheTeamsSealUnlessThatWasReplaced) {
+TEST(SmallPlatforms, AnAutoUnsealIsTestedAsOne) {
   TeamPlatform platform = platform_of_one("vault", 1);
   const language::Plan plan = shipped_plan("single-node/vault-unseals-unattended");
   EXPECT_EQ(why_not_on(platform, plan), "");
-  platform.components[0].traits["removed_seal"] = "awskms";
-  EXPECT_THAT(why_not_on(platform, plan), HasSubstr("your seal \"awskms\" was replaced"));
+  platform = platform_of_one("vault", 3);
+  EXPECT_THAT(why_not_on(platform, shipped_plan("seal/transit-auto-unseal")), HasSubstr("a seal with a key service"));
+  platform.components[0].traits["seal"] = platform.components[0].traits["beside_transit"] = "transit";
+  EXPECT_EQ(why_not_on(platform, shipped_plan("seal/transit-auto-unseal")), "");
+  EXPECT_THAT(why_not_on(platform, shipped_plan("seal/rekey-under-load")), HasSubstr("needs key shares"));
+  EXPECT_THAT(why_not_on(platform, shipped_plan("seal/vault-all-sealed-and-unsealed")), HasSubstr("seals a standby"));
 }
 
 TEST(SmallPlatforms, RaftsBudgetsAreNotAskedOfOtherStorage) {

@@ -45,7 +45,7 @@ TEST(TeamPlatform, CarriesWhatAsksNothingOfServersThatWeMade) {
   EXPECT_EQ(why_not("{vault: 3}", "vault.register"), "");
   EXPECT_THAT(why_not("{vault: 3}", "vault.audited"), testing::HasSubstr("vault.audited needs the vault"));
   EXPECT_THAT(why_not("{vault: {nodes: 3, seal: transit}, transit: 1}", "vault.register"),
-              testing::HasSubstr("stack.vault.seal is transit"));
+              testing::HasSubstr("needs a seal with a key service"));
   EXPECT_EQ(why_not("{postgres: 3}", "postgres.append"), "");
   EXPECT_THAT(why_not("{postgres: {nodes: 3, ttl: 9s}}", "postgres.append"),
               testing::HasSubstr("stack.postgres.ttl is 9s, and chamber does not reconfigure your postgres"));

@@ -24,6 +24,7 @@ struct TeamPlatform {
   bool is_attached = false;                // it already runs in a cluster of the team, where nothing is built in
   bool is_built_in = false;                // chamber installed it from its own manifests (built_in_operator.h)
   std::vector<Clue> errors = {};           // of a foreseen one: why it cannot start
+  std::string path = {};                   // of the file, absolute
 };
 
 // In the folder of a cell with one, for who runs something in it later.
