@@ -102,13 +102,12 @@ TEST(Latency, TooFewAreInconclusive) {
             Judgement::kInconclusive);
 }
 
-TEST(Availability, TriesOfAFinalReadCountOnlyWhenNoneIsAnswered) {
+TEST(Availability, FinalReadsDoNotCount) {
   HistoryBuilder builder;
   for (std::int64_t at = 0; at < 200; ++at) {
     builder.add("w", 0, Function::kRead, 0, 1, at, at, at < 100 ? Outcome::kOk : Outcome::kFail).final = at >= 100;
   }
-  EXPECT_EQ(check_availability(builder.history(), {.workload = "w"}).judgement, Judgement::kFail);
-  builder.add("w", 0, Function::kRead, 0, 1, 200, 201).final = true;
+  EXPECT_EQ(check_availability(builder.history(), {.workload = "w"}).operations, 100U);
   EXPECT_EQ(check_availability(builder.history(), {.workload = "w"}).judgement, Judgement::kPass);
 }
 

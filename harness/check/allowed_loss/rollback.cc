@@ -103,8 +103,10 @@ CheckResult check_around(const History& history, const std::vector<Rollback>& re
   std::string taken = "may have taken back some";
   if (const std::vector<WriteLife> lives = write_lives(history, rules.workload); !lives.empty()) {
     std::uint64_t count = 0;
-    for (const MeasuredLoss& loss : measure_losses(history, lives, rules))
+    for (MeasuredLoss& loss : measure_losses(history, lives, rules)) {
+      std::erase_if(loss.writes, [&](const WriteLife& one) { return !is_since_backup(one.write.end, one.write.end); });
       count += loss.cause && rules.is_restore(*loss.cause) ? loss.count() : 0;
+    }
     taken = fmt::format("took back {}", count);
     std::vector<Instant> older;
     for (const WriteLife& life : lives) {

@@ -23,7 +23,7 @@ TEST_F(StepsOnKind, TheOperatorsPodHasEveryProgramAndLogin) {
   expect_pass(R"(stack: {vault: 1, postgres: 1, identity: 1, objectstore: 1}
 setup:
   - run: ./status.sh; vault policy list; openssl version; if touch written; then exit 1; fi
-  - run: '[[ $BASH_VERSION ]]; yes | head -1; /bin/bash -c true; test -x $CHAMBER_PSQL'
+  - run: '[[ $BASH_VERSION ]]; seq 9 | sed -n 1p; /bin/bash -c true; test -x $CHAMBER_PSQL'
   - run: psql -c 'create role reports'; patronictl list | grep Leader
   - run: 'curl -sSf -H "Authorization: Bearer $IDENTITY_PAT" $IDENTITY_URL/oidc/v1/userinfo'
   - run: curl -sSf $AWS_ENDPOINT_URL/minio/health/live

@@ -47,7 +47,7 @@ code() { "$@" && echo 0 || echo $?; }
 ssh app1 'systemctl daemon-reload && systemctl is-enabled web && ! systemctl is-failed web && service web status'
 ssh app1 systemctl restart --no-block web
 until ssh app1 curl -fs localhost:8000/up; do sleep 0.1; done
-ssh app1 journalctl -u shop --since '5 min ago' | grep 'GET /up' >/dev/null
+ssh app1 journalctl -u shop --since -5min | grep 'GET /up' >/dev/null
 echo 'exit 6' >/tmp/script
 [ $(code sudo su - postgres /tmp/script) = 6 ]
 )sh");
@@ -94,6 +94,7 @@ steps:
       until systemctl is-active vault; do sleep 0.5; done
   - on: loadbalancer-0
     run: |
+      cd /node
       systemctl reload haproxy
       echo nonsense >>config/haproxy.cfg
       if systemctl reload haproxy; then exit 1; fi

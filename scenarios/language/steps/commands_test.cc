@@ -152,10 +152,11 @@ TEST(OwnCommands, NeedTheServerOfTheirProgram) {
 }
 
 TEST(OwnCommands, TimeScalingStretchesAtAndForOnly) {
-  const Plan written =
+  Plan written =
       plan_with_commands("", "{at: 2s, do: run, command: a, undo: b, for: 4s, timeout: 3s, target: postgres.primary}",
                          "{command: c, when: end, within: 5s, timeout: 1s}")
           .value();
+  written.stretches = true;
   const Plan plan = stretched(written, {{"postgres", 2, "it is slower"}}, standard_vocabulary());
   EXPECT_EQ(*plan.faults.at(0).at, std::chrono::seconds(4));
   EXPECT_EQ(plan.faults.at(0).longest(), std::chrono::seconds(8));

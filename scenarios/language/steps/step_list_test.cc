@@ -47,7 +47,7 @@ TEST(StepList, AWrittenDurationIsTheLeastOne) {
 }
 
 TEST(StepList, SlowerServersStretchItsFaultsButNotItsWaits) {
-  const Plan plan = plan_with_steps(kThreeSteps, "", {"stack.postgres.ttl=30s"}).value();
+  const Plan plan = plan_with_steps(kThreeSteps, "stretch: true,", {"stack.postgres.ttl=30s"}).value();
   EXPECT_EQ(*plan.faults[1].at, 8s);
   EXPECT_GT(plan.faults[1].longest(), 4s);
   EXPECT_EQ(*plan.duration, plan.faults[1].end() + kLoadAfterSteps);

@@ -1,6 +1,9 @@
 #include "scenarios/language/times/stretch.h"
 
 #include <gmock/gmock.h>
+#include <unistd.h>
+
+#include <fstream>
 
 #include "scenarios/language/catalogue.h"
 #include "scenarios/language/invariant.h"
@@ -119,10 +122,11 @@ TEST(Stretch, AFileInheritsItUnlessItHasItsOwnFaults) {
   const auto catalogue = language::Catalogue::open().value();
   const auto stretches = [&](const std::string& more) {
     language::PlanRequest request = catalogue.request("failover/vault-leader-killed").value();
-    request.file = "01-mine.yaml";
-    request.text = "about: Mine.\nextends: failover/vault-leader-killed\n" + more;
+    request.file = std::filesystem::temp_directory_path() / fmt::format("01-mine-{}.yaml", getpid());
+    std::ofstream(request.file) << "about: Mine.\nextends: failover/vault-leader-killed\n" << more;
     const language::Plan plan = language::make_plan(request, language::standard_vocabulary()).value();
-    EXPECT_EQ(*plan.name, "01-mine");
+    std::filesystem::remove(request.file);
+    EXPECT_THAT(*plan.name, testing::StartsWith("01-mine"));
     return plan.stretches;
   };
   const std::string faults = "faults: [{at: 2s, do: kill, target: vault.leader, for: 2s}]\n";

@@ -92,7 +92,8 @@ TEST(EventPlan, MistakesHaveAPlaceAndARemedy) {
 }
 
 TEST(EventPlan, StretchingKeepsAfterAndShiftingMovesOnlyTheStart) {
-  const Plan slow = plan_with_event(pause_when("vault.elected"), {"stack.vault.performance_multiplier=5"}).value();
+  const Plan slow =
+      plan_with_event(pause_when("vault.elected"), {"stack.vault.performance_multiplier=5", "stretch=true"}).value();
   ASSERT_GT(slow.stretch.value().factor, 2);
   EXPECT_NEAR(seconds(**slow.faults[1].within), 10 * slow.stretch->factor, 0.01);
   EXPECT_EQ(slow.faults[1].delay(), 400ms);

@@ -106,10 +106,10 @@ TEST_F(StepVerdicts, AClaimThatIsFalseFailsAndOneThatIsNotVerifiedIsInconclusive
   EXPECT_EQ(judged("steps succeeded").summary, "still there");
 }
 
-TEST(CommandSummary, NamesTheMembersOfTheInnermostPipelineAndTheCause) {
+TEST(CommandSummary, NamesTheLineOfTheInnermostShellAndTheCause) {
   const CommandRun run{.exit_code = 2,
-                       .output = "a\nno such path\nfailed in the pipeline: `b`\nfailed in the pipeline: `c`\n"};
-  EXPECT_EQ(run.summary(), "exit code 2 from `b` (no such path)");
+                       .output = "a\nno such path\nfailed at line 3 (2 0): b\nfailed at line 7 (2): c\n"};
+  EXPECT_EQ(run.summary(), "exit code 2 in line 3 (no such path)");
 }
 
 TEST_F(StepVerdicts, AStepExplainsOnlyTheExitOfItsTarget) {
