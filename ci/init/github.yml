@@ -8,7 +8,7 @@
 name: chamber
 on:
   pull_request:
-  push: {tags: ['v*']}
+  push: {branches: ['**'], tags: ['v*']}  # of the branches, only the default one runs a job
   # schedule: [{cron: '17 1 * * *'}]
   workflow_dispatch:
 permissions: {contents: read}
@@ -19,8 +19,9 @@ env:
   CHAOS_FOR: 1h  # at most 5h on a hosted runner; `chamber chaos --for 5h --plan-only` prints the memory that it needs
 
 jobs:
-  # This job also fills the caches for the others.
+  # This job also fills the caches. Pull requests and tags can read only those of the default branch.
   plan:
+    if: github.event_name != 'push' || github.ref_type == 'tag' || github.ref_name == github.event.repository.default_branch
     runs-on: &runner ubuntu-24.04
     timeout-minutes: 60
     env:
@@ -55,10 +56,14 @@ jobs:
           echo "commit=$commit" >>"$GITHUB_OUTPUT"
           echo "build=$ID$VERSION_ID-$(uname -m)-$commit" >>"$GITHUB_OUTPUT"
       - &build-cache
-        uses: actions/cache@v5
-        with:
+        id: cached
+        uses: actions/cache/restore@v5
+        with: &build
           path: ${{ runner.temp }}/chamber
           key: chamber-build-${{ steps.source.outputs.build }}
+      - &micromamba
+        if: steps.cached.outputs.cache-hit != 'true'
+        uses: mamba-org/setup-micromamba@v2  # for the compilers
       - &install
         id: install
         name: Install chamber
@@ -66,13 +71,18 @@ jobs:
           if [ -x "$RUNNER_TEMP/chamber/bin/chamber" ]; then
             "$RUNNER_TEMP/chamber-source/ci/deps"  # the cached build still needs its libraries
           else
-            "$RUNNER_TEMP/chamber-source/ci/install" "$RUNNER_TEMP/chamber"
+            compilers=$(CHAMBER_CACHE=$RUNNER_TEMP "$RUNNER_TEMP/chamber-source/ci/compilers")
+            PATH=$compilers:$PATH "$RUNNER_TEMP/chamber-source/ci/install" "$RUNNER_TEMP/chamber"
           fi
           echo "$RUNNER_TEMP/chamber/bin" >>"$GITHUB_PATH"
           # Ubuntu restricts the user namespaces that cells need. Lift that only on a runner that is discarded afterwards.
           if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then
             sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
           fi
+      # At once, so that a download that fails does not lose the build.
+      - if: steps.cached.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with: *build
       - &servers-cache
         uses: actions/cache@v5
         with:
@@ -89,6 +99,7 @@ jobs:
 
   shard:
     needs: plan
+    if: github.event_name != 'push' || github.ref_type == 'tag'
     runs-on: *runner
     timeout-minutes: 180
     env: &same-commit
@@ -100,6 +111,7 @@ jobs:
       - *checkout
       - *source
       - *build-cache
+      - *micromamba
       - *install
       - *servers-cache
       - *servers
@@ -135,6 +147,7 @@ jobs:
       - *checkout
       - *source
       - *build-cache
+      - *micromamba
       - *install
       - uses: actions/download-artifact@v7
         with:
@@ -160,6 +173,7 @@ jobs:
       - *checkout
       - *source
       - *build-cache
+      - *micromamba
       - *install
       - uses: actions/download-artifact@v7
         with:
@@ -186,6 +200,7 @@ jobs:
       - *checkout
       - *source
       - *build-cache
+      - *micromamba
       - *install
       - *servers-cache
       - *servers
