@@ -16,8 +16,8 @@ FAKE_TOOLS = {
     "apt-get": 'echo "$*" >>"$MACHINE/apt-calls"\n'
                'case "$*" in *update) cat "$MACHINE/archive" >"$MACHINE/lists" ;; *) exit "${APT_EXIT:-0}" ;; esac',
 }
-UBUNTU_24_04 = ("clang-14", "clang-format-14", "libclang-rt-14-dev", "lld-14", "llvm-14")
-DEBIAN_12 = (*UBUNTU_24_04, "clang-tidy-22")
+UBUNTU_24_04 = ("clang-format-14",)
+DEBIAN_12 = (*UBUNTU_24_04, "clang-22", "clang-tidy-22", "libclang-rt-22-dev", "lld-22", "llvm-22")
 DEBIAN_13 = ("docker-cli",)
 DOCKER_PACKAGES = {"docker.io", "docker-cli"}
 
@@ -97,8 +97,8 @@ class Docker(Machine):
 class Distributions(Machine):
     def test_the_pinned_clang_tools_are_taken_where_they_exist(self):
         unversioned = {"clang", "clang-format", "clang-tidy", "libclang-rt-dev", "lld", "llvm"}
-        for archive, expected in ((DEBIAN_12, set(DEBIAN_12)), (UBUNTU_24_04, {*UBUNTU_24_04, "clang-tidy"}),
-                                  (DEBIAN_13, unversioned)):
+        for archive, expected in ((DEBIAN_12, set(DEBIAN_12)), (DEBIAN_13, unversioned),
+                                  (UBUNTU_24_04, {*UBUNTU_24_04, *unversioned} - {"clang-format"})):
             self.machine(archive)
             self.assertEqual({p for p in self.installs("--tests") if "clang" in p or p.startswith(("lld", "llvm"))}, expected)
 

@@ -27,7 +27,7 @@ BASELINE = pathlib.Path("ci/tidy-baseline")
 INCLUDE = re.compile(r'^#include (?:"([^"]+)"|<[^>]+>)', re.MULTILINE)
 # The libraries that most units include. Precompiling them halves the time.
 LIBRARY_HEADERS = ("algorithm", "chrono", "filesystem", "fstream", "functional", "map", "set", "thread", "fmt/format.h",
-                   "nlohmann/json.hpp", "spdlog/spdlog.h", "tl/expected.hpp")
+                   "nlohmann/json.hpp", "spdlog/spdlog.h", "expected")
 FINDING = re.compile(r"^(?=\S+:\d+:\d+: (?:error|warning): )", re.MULTILINE)
 
 
@@ -75,7 +75,9 @@ def configure() -> tuple[list[Unit], list[str]]:
     """Returns the units, and compiler flags that suit all of them."""
     subprocess.run(["cmake", "--preset", "release", "-B", BUILD], check=True, stdout=subprocess.DEVNULL)
     sources = files_of_tree("*.cc")  # without those that the build generates
-    units, flags = [], {"-std=gnu++20"}
+    # Clang would take the system's standard library, which may be older than GCC's.
+    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], check=True, capture_output=True, text=True).stdout
+    units, flags = [], {"-std=gnu++23", f"--gcc-install-dir={pathlib.Path(libgcc).parent}"}
     for command in json.loads((BUILD / "compile_commands.json").read_text()):
         line = re.sub(r"-isystem ", "-isystem", command["command"])
         flags.update(word for word in shlex.split(line) if word.startswith(("-D", "-I", "-isystem")))

@@ -21,6 +21,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
+      - run: ci/compilers >>"$GITHUB_PATH"
       - uses: actions/cache@v5
         with:
           path: ${{ runner.temp }}/caches.tar
@@ -29,7 +30,7 @@ jobs:
       # In an archive, because the cache action cannot read root's files or restore their owner.
       - name: Unpack the caches
         run: if [ -e "$RUNNER_TEMP/caches.tar" ]; then sudo tar -C /root -xf "$RUNNER_TEMP/caches.tar"; fi
-      - run: sudo -H .ci/run
+      - run: sudo -H env "PATH=$PATH" .ci/run
       - name: Pack the caches
         run: sudo tar -C /root -cf "$RUNNER_TEMP/caches.tar" .cache/ccache .cache/chamber/servers .cache/chamber/tidy
       - if: failure()

@@ -16,6 +16,10 @@ jobs:
       parts: ${{ steps.parts.outputs.parts }}
     steps:
       - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: ci/compilers >>"$GITHUB_PATH"
       # The gate reads what the shards of the release matrix left on the same machine, so those parts share a job.
       - id: parts
         shell: bash  # with pipefail
@@ -40,7 +44,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: sudo -H env CI=true ci/test ${{ matrix.parts }}
+      - run: ci/compilers >>"$GITHUB_PATH"
+      - run: sudo -H env "PATH=$PATH" CI=true ci/test ${{ matrix.parts }}
       # Also when the job passed, because a flaky test's failed run does not fail it.
       - name: Pack the logs and reports
         if: always()

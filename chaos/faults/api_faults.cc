@@ -55,7 +55,7 @@ class StopApi final : public NodeFault {
       return fail(ErrorKind::kSystem, "{} still reaches the Kubernetes API",
                   pod.empty() ? "the control-plane node" : pod);
     if (tried.error().kind() == (refuses() ? ErrorKind::kUnavailable : ErrorKind::kTimeout)) return {};
-    if (pod.empty()) return tl::unexpected(tried.error());
+    if (pod.empty()) return std::unexpected(tried.error());
     pod_.clear();  // another fault has hit it since, so it shows nothing
     return {};
   }

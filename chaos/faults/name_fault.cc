@@ -77,7 +77,7 @@ class NameFault final : public NodeFault {
   Result<std::string> look_up(const std::string& node) {
     const auto address = substrate_.dns()->look_up(node, other_than(node), Deadline::in(kPatience));
     if (!address && address.error().kind() == ErrorKind::kTimeout) return std::string("has no answer");
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     return address->empty() ? "is not found" : "is " + *address;
   }
 

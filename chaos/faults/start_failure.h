@@ -9,7 +9,7 @@ struct StartFailure {};
 
 inline Result<void> as_start_failure(Result<void> started) {
   if (started) return started;
-  return tl::unexpected(started.error().context("starting a node again").because(StartFailure{}));
+  return std::unexpected(started.error().context("starting a node again").because(StartFailure{}));
 }
 
 [[nodiscard]] inline bool is_start_failure(const Error& error) {

@@ -32,7 +32,7 @@ class Wipe : public NodeFault {
   Result<std::string> prove(const std::stop_token& stop) override {
     std::string proof = CHAMBER_TRY(kill_->prove(stop));
     for (const auto& [node, volume] : volumes_) {
-      if (!volume.deleted) return tl::unexpected(volume.deleted.error());
+      if (!volume.deleted) return std::unexpected(volume.deleted.error());
       if (*volume.deleted == 0 && !volume.was_emptied_before)
         return fail(ErrorKind::kSystem, "{} had no file in its data volume, so it lost nothing; use kill", node);
       CHAMBER_CHECK(require_empty_volumes(volume.directories).context(node));
@@ -74,7 +74,7 @@ class Replace final : public Wipe {
       if (!members && !problem) problem = members.error();
       if (members && !members->empty()) proof += "; " + *members;
     }
-    if (problem) return tl::unexpected(*problem);
+    if (problem) return std::unexpected(*problem);
     return proof;
   }
 };

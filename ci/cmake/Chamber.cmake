@@ -2,12 +2,18 @@
 #   x.cc -> the folder's static library    x_test.cc  -> unit tests (ctest label "unit")
 #   x_bench.cc -> Google Benchmark program  x_itest.cc -> tests against real servers (label "itest")
 #   x_fuzz.cc -> one libFuzzer program each, with the preset "fuzz"
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "chamber needs GCC 16, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+    "Remove ${CMAKE_BINARY_DIR}, which remembers that compiler.")
+endif()
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and ccache cannot keep a file that was scanned
 include(GoogleTest)
 find_package(Threads REQUIRED)
 find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(spdlog REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
-find_package(tl-expected REQUIRED)
 find_package(GTest REQUIRED)
 find_package(benchmark REQUIRED)
 find_package(OpenSSL REQUIRED)
@@ -27,17 +33,13 @@ option(CHAMBER_COVERAGE "Record which functions are executed, for ci/coverage (n
 
 # What every target of ours is compiled with. Per target, so that nothing leaks into what others build.
 add_library(chamber_options INTERFACE)
-target_compile_features(chamber_options INTERFACE cxx_std_20)
 target_include_directories(chamber_options INTERFACE "${PROJECT_SOURCE_DIR}")
 target_compile_options(chamber_options INTERFACE
   -Wall -Wextra -Wpedantic $<$<BOOL:${CHAMBER_WERROR}>:-Werror> -Wshadow -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual
   -Wcast-qual -Wundef
   # OpenSSL's macros name the file that they stand in: an installed program doesn't know where it was compiled.
-  "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/="
-  # GCC 12 and 13 report std::string's own functions (GCC bug 105651), by the other two where headers are precompiled.
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
-# With a sanitizer's code in it GCC 12 takes std::regex and std::optional for uninitialised (GCC bug 105562).
+  "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+# With a sanitizer's code in it GCC takes std::regex and std::optional for uninitialised (GCC bug 105562).
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_compile_options(chamber_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()

@@ -1,9 +1,13 @@
 # The compiler and the instrumentation of the preset "fuzz".
-find_program(CMAKE_C_COMPILER NAMES clang-14 clang REQUIRED)
-find_program(CMAKE_CXX_COMPILER NAMES clang++-14 clang++ REQUIRED)
+find_program(CMAKE_C_COMPILER NAMES clang-22 clang REQUIRED)
+find_program(CMAKE_CXX_COMPILER NAMES clang++-22 clang++ REQUIRED)
+
+# Clang would take the system's standard library, which may be older than GCC's.
+execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+cmake_path(GET libgcc PARENT_PATH gcc)
 
 set(ignored "${CMAKE_CURRENT_LIST_DIR}/fuzz_ignorelist.txt")
-string(JOIN " " CMAKE_CXX_FLAGS_INIT
+string(JOIN " " CMAKE_CXX_FLAGS_INIT "\"--gcc-install-dir=${gcc}\""
   -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=all
   # An index past the end of a string_view often stays inside an allocation, where ASan does not see it.
   -D_GLIBCXX_ASSERTIONS

@@ -9,6 +9,19 @@ file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/link-to-install")
 file(CREATE_LINK "../${CHAMBER_LIBEXEC}/chamber" "${CMAKE_BINARY_DIR}/link-to-install/chamber" SYMBOLIC)
 install(FILES "${CMAKE_BINARY_DIR}/link-to-install/chamber" DESTINATION bin)
 
+# A compiler that is newer than the system has a newer runtime, too. The programs then find a copy of it beside them.
+foreach(library libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=${library}
+    OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  file(REAL_PATH "${runtime}" runtime)
+  if(NOT runtime MATCHES "^(/usr)?/lib")
+    configure_file("${runtime}" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${library}" COPYONLY)
+    install(FILES "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${library}" DESTINATION "${CHAMBER_LIBEXEC}")
+    set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
+    set(CMAKE_INSTALL_RPATH "$ORIGIN")
+  endif()
+endforeach()
+
 # For the workflow of `chamber init --ci github`. The file is empty if the source is no git checkout.
 install(CODE "execute_process(COMMAND git \"--git-dir=${PROJECT_SOURCE_DIR}/.git\" rev-parse --verify --quiet HEAD
   OUTPUT_VARIABLE commit ERROR_QUIET)

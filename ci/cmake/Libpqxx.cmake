@@ -5,7 +5,6 @@ pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
 
 if(PQXX_VERSION MATCHES "^7\\.8\\.")
   cmake_push_check_state(RESET)
-  set(CMAKE_REQUIRED_FLAGS -std=c++20)
   set(CMAKE_REQUIRED_LIBRARIES PkgConfig::PQXX PkgConfig::PQ)
   check_cxx_source_compiles([[
     #include <pqxx/except>

@@ -42,7 +42,7 @@ function(_chamber_compile_as target kind)
   endif()
   set(headers <algorithm> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
     <functional> <map> <memory> <mutex> <optional> <set> <span> <sstream> <stop_token> <string> <thread> <variant> <vector>
-    <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <tl/expected.hpp>)
+    <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <expected>)
   if(kind MATCHES "test$")
     list(APPEND headers <gmock/gmock.h>)
   endif()

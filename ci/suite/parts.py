@@ -240,7 +240,7 @@ def code_parts() -> Iterator[Part]:
         yield Part(name, "clang-tidy with the static analyzer, on a share of all files", (PACKAGES,),
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
-    for toolchain in ("debian13", "gcc13", "clang"):
+    for toolchain in ("debian13", "unstable", "clang"):
         yield Part(f"toolchain-{toolchain}", f"the build and the unit tests with the toolchain {toolchain}",
                    (needs.toolchain(toolchain),), (Command(f"ci/toolchains {toolchain}"),))
 

@@ -29,7 +29,7 @@ Result<void> eventually(const Wait& wait, const std::function<Result<void>()>& a
     if (outcome) return {};
     const ErrorKind kind = outcome.error().kind();
     if (kind != ErrorKind::kUnavailable && kind != ErrorKind::kTimeout && kind != ErrorKind::kSystem) {
-      return tl::unexpected(outcome.error().context("waiting for " + wait.what));
+      return std::unexpected(outcome.error().context("waiting for " + wait.what));
     }
     if (kind != ErrorKind::kTimeout) cause = outcome.error().message();
     if (wait.deadline.expired()) {

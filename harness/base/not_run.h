@@ -12,7 +12,7 @@ struct NotRun {
 
 // kHarness, "not run: …", with the cause NotRun.
 template <typename... Args>
-[[nodiscard]] tl::unexpected<Error> fail_not_run(fmt::format_string<Args...> format, Args&&... args) {
+[[nodiscard]] std::unexpected<Error> fail_not_run(fmt::format_string<Args...> format, Args&&... args) {
   const std::string why = fmt::format(format, std::forward<Args>(args)...);
   return fail_because(NotRun{why}, ErrorKind::kHarness, "not run: {}", why);
 }

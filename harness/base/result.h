@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include <concepts>
+#include <expected>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <type_traits>
 #include <typeinfo>
 #include <utility>
@@ -75,58 +75,58 @@ class Error {
 };
 
 template <typename T>
-class [[nodiscard]] Result : public tl::expected<T, Error> {
+class [[nodiscard]] Result : public std::expected<T, Error> {
  public:
-  using tl::expected<T, Error>::expected;
-  Result(tl::expected<T, Error> other) : tl::expected<T, Error>(std::move(other)) {}
+  using std::expected<T, Error>::expected;
+  Result(std::expected<T, Error> other) : std::expected<T, Error>(std::move(other)) {}
 
   [[nodiscard]] bool ok() const { return this->has_value(); }
 
   // The same result with what the caller was doing in front of the error.
   Result context(std::string_view doing) && {
     if (ok()) return std::move(*this);
-    return tl::unexpected(this->error().context(doing));
+    return std::unexpected(this->error().context(doing));
   }
 };
 
 template <>
-class [[nodiscard]] Result<void> : public tl::expected<void, Error> {
+class [[nodiscard]] Result<void> : public std::expected<void, Error> {
  public:
-  using tl::expected<void, Error>::expected;
-  Result(tl::expected<void, Error> other) : tl::expected<void, Error>(std::move(other)) {}
+  using std::expected<void, Error>::expected;
+  Result(std::expected<void, Error> other) : std::expected<void, Error>(std::move(other)) {}
 
   [[nodiscard]] bool ok() const { return has_value(); }
 
   Result context(std::string_view doing) && {
     if (ok()) return {};
-    return tl::unexpected(error().context(doing));
+    return std::unexpected(error().context(doing));
   }
 };
 
 // An argument may be an Error: it is written as its message, and its causes stay.
 template <typename... Args>
-[[nodiscard]] tl::unexpected<Error> fail(ErrorKind kind, fmt::format_string<Args...> format, Args&&... args) {
+[[nodiscard]] std::unexpected<Error> fail(ErrorKind kind, fmt::format_string<Args...> format, Args&&... args) {
   Error error(kind, fmt::vformat(format, fmt::make_format_args(args...)));
   (error.inherit_from(args), ...);
-  return tl::unexpected(std::move(error));
+  return std::unexpected(std::move(error));
 }
 
 template <typename Cause, typename... Args>
-[[nodiscard]] tl::unexpected<Error> fail_because(Cause cause, ErrorKind kind, fmt::format_string<Args...> format,
-                                                 Args&&... args) {
-  return tl::unexpected(fail(kind, format, std::forward<Args>(args)...).value().because(std::move(cause)));
+[[nodiscard]] std::unexpected<Error> fail_because(Cause cause, ErrorKind kind, fmt::format_string<Args...> format,
+                                                  Args&&... args) {
+  return std::unexpected(fail(kind, format, std::forward<Args>(args)...).error().because(std::move(cause)));
 }
 
 // kHarness with errno's text behind: "opening /x: No such file or directory".
 template <typename... Args>
-[[nodiscard]] tl::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> format, Args&&... args);
+[[nodiscard]] std::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> format, Args&&... args);
 
 // The text of an errno value; safe to call from any thread.
 [[nodiscard]] std::string errno_text(int error_number);
 
 template <typename... Args>
-tl::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> format, Args&&... args) {
-  return tl::unexpected(
+std::unexpected<Error> fail_errno(int error_number, fmt::format_string<Args...> format, Args&&... args) {
+  return std::unexpected(
       Error(ErrorKind::kHarness, fmt::format(format, std::forward<Args>(args)...) + ": " + errno_text(error_number)));
 }
 
@@ -142,17 +142,17 @@ struct fmt::formatter<AnyError> : fmt::formatter<std::string_view> {
 // Each use names its temporary anew, so that one may stand inside another.
 #define CHAMBER_CONCAT_(a, b) a##b
 #define CHAMBER_NAME_(a, b) CHAMBER_CONCAT_(a, b)
-#define CHAMBER_TRY_(result, expression)                \
-  __extension__({                                       \
-    auto result = (expression);                         \
-    if (!result) return tl::unexpected(result.error()); \
-    *std::move(result);                                 \
+#define CHAMBER_TRY_(result, expression)                 \
+  __extension__({                                        \
+    auto result = (expression);                          \
+    if (!result) return std::unexpected(result.error()); \
+    *std::move(result);                                  \
   })
 // It copies, because a reference could point into a temporary of the expression.
 #define CHAMBER_CHECK_(result, expression)                                                \
   do {                                                                                    \
     auto result = (expression); /* NOLINT(performance-unnecessary-copy-initialization) */ \
-    if (!result) return tl::unexpected(result.error());                                   \
+    if (!result) return std::unexpected(result.error());                                  \
   } while (false)
 
 // The value of a Result, or return its error from the enclosing function. A GNU statement expression, which both

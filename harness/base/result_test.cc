@@ -26,11 +26,11 @@ TEST(ErrorTest, CausesSurviveContextAndOtherWords) {
 
 TEST(ErrorTest, AMessageThatIsMadeFromAnErrorKeepsItsCauses) {
   const Error inner = Error(ErrorKind::kSystem, "refused").because(SomeStatus{403});
-  const Error outer = fail(ErrorKind::kInput, "{} of {}: {}", 2, "three", inner).value();
+  const Error outer = fail(ErrorKind::kInput, "{} of {}: {}", 2, "three", inner).error();
   EXPECT_EQ(outer.message(), "2 of three: refused");
   ASSERT_NE(outer.cause<SomeStatus>(), nullptr);
   EXPECT_EQ(outer.cause<SomeStatus>()->status, 403);
-  EXPECT_EQ(fail(ErrorKind::kInput, "{}", inner.message()).value().cause<SomeStatus>(), nullptr);
+  EXPECT_EQ(fail(ErrorKind::kInput, "{}", inner.message()).error().cause<SomeStatus>(), nullptr);
 }
 
 }  // namespace

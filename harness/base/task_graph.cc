@@ -80,7 +80,7 @@ class Execution {
     }
     lock.unlock();
     threads_.clear();
-    if (failure_) return tl::unexpected(*failure_);
+    if (failure_) return std::unexpected(*failure_);
     if (!waiting_.empty()) return fail(ErrorKind::kInterrupted, "interrupted");
     return {};
   }

@@ -46,7 +46,7 @@ Result<int> describe_other_file(const DescribeOptions& options, const fs::path& 
   document::Mistakes of_syntax;
   const auto root = text ? document::parse(*text, file, of_syntax) : std::nullopt;
   const std::string kind = root ? CHAMBER_TRY(schema_of_file(*root)) : "scenario";
-  if (kind == "scenario") return tl::unexpected(as_scenario);
+  if (kind == "scenario") return std::unexpected(as_scenario);
   const auto refer_to = [&file](std::string_view what, const std::string& command) -> Result<int> {
     return fail(ErrorKind::kInput, "{} is {}, not a scenario; `chamber {}` checks it", file, what, command);
   };
@@ -173,7 +173,7 @@ Result<servers::Obtained> get_server(const servers::Catalogue& catalogue, const 
   auto server = servers::obtain(catalogue, name, surroundings, obtaining).context(name);
   if (server) return servers::Obtained{*std::move(server)};
   const std::string stand_in = CHAMBER_TRY(catalogue.find(name)).stand_in;
-  if (stand_in.empty() || server.error().kind() != ErrorKind::kUnavailable) return tl::unexpected(server.error());
+  if (stand_in.empty() || server.error().kind() != ErrorKind::kUnavailable) return std::unexpected(server.error());
   return fail(ErrorKind::kUnavailable, "{}\n`chamber servers get {}` gets its stand-in", server.error(), stand_in);
 }
 

@@ -39,7 +39,7 @@ Result<std::optional<Duration>> optional_duration(const std::string& text, const
   document::Mistakes mistakes;
   const auto parsed = document::duration({std::chrono::milliseconds(1), std::chrono::hours(1)})
                           .read(document::Node::scalar(text, document::Source::said(option)), mistakes);
-  if (!parsed) return tl::unexpected(mistakes.error());
+  if (!parsed) return std::unexpected(mistakes.error());
   return parsed;
 }
 

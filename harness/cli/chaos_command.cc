@@ -50,7 +50,7 @@ Result<Duration> duration_from(const std::string& text, const char* option) {
   document::Mistakes mistakes;
   const auto parsed = document::duration({Duration(0), std::chrono::hours(24)})
                           .read(document::Node::scalar(text, document::Source::said(option)), mistakes);
-  if (!parsed) return tl::unexpected(mistakes.error());
+  if (!parsed) return std::unexpected(mistakes.error());
   return *parsed;
 }
 
@@ -86,7 +86,7 @@ class Shrinking {
     const auto smallest = shrink(
         plan_.faults.size(), [this](const auto& kept) { return fails(kept); },
         [this] { return now() < until_ && !interrupted(); });
-    if (!smallest) return tl::unexpected(smallest.error());
+    if (!smallest) return std::unexpected(smallest.error());
     if (smallest_folder_.empty()) {
       progress_.line(fmt::format("no smaller schedule failed in {} trials", trials_));
     } else if (smallest->empty()) {
@@ -273,7 +273,7 @@ Result<int> chaos(const ChaosOptions& options) {
                               made.schedule.quiet.size()));
     return run_in_own_cell(run, progress);
   }();
-  if (!end) return tl::unexpected(end.error());
+  if (!end) return std::unexpected(end.error());
   keep_results(options.common, end->folder);
   if (end->verdict.overall == Judgement::kFail && shrink_for > Duration::zero() && !interrupted()) {
     const language::Plan as_run = CHAMBER_TRY(language::load_plan(end->folder / "plan.json"));

@@ -145,18 +145,18 @@ std::vector<Diagnosis> look_at_kind() {
   const auto docker = kind::Docker::find();
   std::string version;
   if (docker) version = (*docker)->version().value_or("unknown");
-  add("docker", docker ? Result<void>() : tl::unexpected(docker.error()), "version " + version);
+  add("docker", docker ? Result<void>() : std::unexpected(docker.error()), "version " + version);
   const servers::Surroundings surroundings = servers::Surroundings::of_process();
   const fs::path& cache = surroundings.cache;
   const auto node = kind::choose_node("", surroundings);
-  add("images", node ? Result<void>() : tl::unexpected(node.error()),
+  add("images", node ? Result<void>() : std::unexpected(node.error()),
       node ? fmt::format("Kubernetes {} in {}{}", node->kubernetes, node->image,
                          node->built ? "" : ", which the first run pulls")
            : "");
   const auto stack = stack_named("production");
   add("machine",
       stack ? kind::check_machine(settled(definitions(), *stack, true), kind::read_machine(cache))
-            : tl::unexpected(stack.error()),
+            : std::unexpected(stack.error()),
       "enough memory, inotify instances and disk");
   add("links", kind::packets_can_be_held(), "packets can be held back, for the faults delay and thin");
   return findings;

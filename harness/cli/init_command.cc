@@ -124,7 +124,7 @@ Result<void> init_platform(const InitOptions& options, const fs::path& ready, co
   const auto survey = kubernetes::survey_repository({options.from, folder, progress_of_init()},
                                                     known_components().recognisers, renderer);
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-  if (!survey) return tl::unexpected(survey.error());
+  if (!survey) return std::unexpected(survey.error());
   say(survey->text());
   return write_platform(kubernetes::rendering::platform_text(*survey, folder, options.charts), ready, folder);
 }
@@ -141,7 +141,7 @@ Result<void> init_copy(const InitOptions& options, const fs::path& ready, const 
   const auto copy = kubernetes::copy_cluster(*kubectl.objects(), known_components().recognisers,
                                              {options.namespaces, progress_of_init()});
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-  if (!copy) return tl::unexpected(copy.error());
+  if (!copy) return std::unexpected(copy.error());
   say(copy->text());
   say(CHAMBER_TRY(kubernetes::write_copy(*copy, directory)));
   say(

@@ -122,7 +122,7 @@ Result<int> list_scenarios(const CommonOptions& common, const ListOptions& optio
       if (!plan) fmt::print(stderr, "warning: {} is left out: {}\n", entry.name, plan.error().message());
       continue;
     }
-    if (options.markdown && !plan) return tl::unexpected(plan.error());
+    if (options.markdown && !plan) return std::unexpected(plan.error());
     if (options.markdown) plans.push_back(*plan);
     const std::string about = entry.about();
     const std::string mistake = plan ? entry.name_clash : entry.mistake();

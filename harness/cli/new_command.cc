@@ -94,7 +94,7 @@ Result<int> start_scenario(const std::string& name, const std::string& from) {
       language::make_plan({.file = file, .scenarios = catalogue.folders()}, language::standard_vocabulary());
   if (!plan) {
     fs::remove(file, error);
-    return tl::unexpected(plan.error());
+    return std::unexpected(plan.error());
   }
   std::fputs(fmt::format("{}\n", file.string()).c_str(), stdout);
   return 0;

@@ -56,7 +56,7 @@ class MountedDisk final : public Disk {
     auto session = FuseSession::start(std::move(device), shared_);
     if (!session) {
       umount2(place_.c_str(), MNT_DETACH);
-      return tl::unexpected(session.error());
+      return std::unexpected(session.error());
     }
     session_ = *std::move(session);
     return {};

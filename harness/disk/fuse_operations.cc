@@ -175,7 +175,7 @@ void do_rename(fuse_req_t request, fuse_ino_t folder, const char* name, fuse_ino
 void do_link(fuse_req_t request, fuse_ino_t inode, fuse_ino_t folder, const char* name) {
   Locked at(request);
   const auto linked = at.volume.link(inode, folder, name);
-  answer_entry(request, at.volume, linked ? Answer<InodeId>(inode) : tl::unexpected(linked.error()));
+  answer_entry(request, at.volume, linked ? Answer<InodeId>(inode) : std::unexpected(linked.error()));
 }
 
 void do_create(fuse_req_t request, fuse_ino_t folder, const char* name, mode_t mode, fuse_file_info* file) {

@@ -21,8 +21,8 @@ timespec wall_now() {
   return time;
 }
 
-tl::unexpected<int> no(int error) {
-  return tl::unexpected(error);
+std::unexpected<int> no(int error) {
+  return std::unexpected(error);
 }
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <expected>
 #include <map>
 #include <memory>
 #include <optional>
@@ -24,7 +25,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "harness/disk/damaged_pages.h"
@@ -38,7 +38,7 @@ inline constexpr std::uint64_t kMostInodes = 1'000'000;
 
 // An errno value on failure.
 template <typename T>
-using Answer = tl::expected<T, int>;
+using Answer = std::expected<T, int>;
 
 struct VolumeOptions {
   std::uint64_t capacity = std::uint64_t{1} << 30U;  // bytes

@@ -32,7 +32,7 @@ Node node_of(const nlohmann::json& value, const std::string& path) {
 Shape<std::string> any_text() {
   const auto parse = [](const Node& node) -> Parsed<std::string> {
     if (node.quoted) return node.text;
-    return tl::unexpected(fmt::format("{} is not a string; put it in quotes", node.text));
+    return std::unexpected(fmt::format("{} is not a string; put it in quotes", node.text));
   };
   return scalar<std::string>("a text", Json{{"type", "string"}}, parse,
                              [](const std::string& text) { return Json(text); });

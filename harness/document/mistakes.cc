@@ -75,7 +75,7 @@ std::string first_mistake(const Error& error) {
 
 Result<void> Mistakes::result() const {
   if (none()) return {};
-  return tl::unexpected(error());
+  return std::unexpected(error());
 }
 
 std::string quote(std::string_view text) {

@@ -43,11 +43,11 @@ bool whole(std::string_view digits, T& value) {
   return number.has_value();
 }
 
-tl::unexpected<std::string> wrong(std::string_view text, std::string_view what, std::string_view right) {
-  return tl::unexpected(fmt::format("{} is not {}; write {}", quote(text), what, right));
+std::unexpected<std::string> wrong(std::string_view text, std::string_view what, std::string_view right) {
+  return std::unexpected(fmt::format("{} is not {}; write {}", quote(text), what, right));
 }
 
-tl::unexpected<std::string> not_a_duration(std::string_view text) {
+std::unexpected<std::string> not_a_duration(std::string_view text) {
   return wrong(text, "a duration", "numbers with units (h, m, s, ms, us, ns), such as 500ms, 10s or 1m30s");
 }
 
@@ -88,7 +88,7 @@ Parsed<Duration> parse_duration(std::string_view text) {
   if (rest.empty()) return not_a_duration(text);
   std::uint64_t bare = 0;
   if (whole(text, bare)) {
-    return tl::unexpected(fmt::format("{} has no unit; write {}s or {}ms", quote(text), text, text));
+    return std::unexpected(fmt::format("{} has no unit; write {}s or {}ms", quote(text), text, text));
   }
   while (!rest.empty()) {
     if (!add_part(rest, next_unit, total)) return not_a_duration(text);

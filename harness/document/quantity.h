@@ -3,9 +3,9 @@
 
 #include <compare>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "harness/base/clock.h"
 
@@ -13,7 +13,7 @@ namespace chamber::document {
 
 // A value, or what is wrong with the text and what would be right.
 template <typename T>
-using Parsed = tl::expected<T, std::string>;
+using Parsed = std::expected<T, std::string>;
 
 // "200/s", "12/min", "30/h": whole numbers, so that a rate is exact.
 struct Rate {

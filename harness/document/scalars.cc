@@ -24,10 +24,10 @@ template <typename T>
 Parsed<T> within(Parsed<T> value, const Bounds<T>& bounds) {
   if (!value) return value;
   if (*value < bounds.least) {
-    return tl::unexpected(fmt::format("{} is too small; the minimum is {}", shown(*value), shown(bounds.least)));
+    return std::unexpected(fmt::format("{} is too small; the minimum is {}", shown(*value), shown(bounds.least)));
   }
   if (*value > bounds.most) {
-    return tl::unexpected(fmt::format("{} is too large; the maximum is {}", shown(*value), shown(bounds.most)));
+    return std::unexpected(fmt::format("{} is too large; the maximum is {}", shown(*value), shown(bounds.most)));
   }
   return value;
 }
@@ -37,7 +37,7 @@ template <typename T>
 Parsed<T> unquoted(const Node& node, Parsed<T> (*parse)(std::string_view)) {
   Parsed<T> value = parse(node.text);
   if (value && node.quoted) {
-    return tl::unexpected(fmt::format("{} in quotes is text; write {} without quotes", quote(node.text), node.text));
+    return std::unexpected(fmt::format("{} in quotes is text; write {} without quotes", quote(node.text), node.text));
   }
   return value;
 }
@@ -50,9 +50,9 @@ Json pattern_schema(std::string_view pattern, std::initializer_list<const char*>
 }
 
 Parsed<std::string> short_text(const Node& node, std::size_t most_bytes) {
-  if (node.text.empty()) return tl::unexpected(std::string("the text is empty; write something or remove the key"));
+  if (node.text.empty()) return std::unexpected(std::string("the text is empty; write something or remove the key"));
   if (node.text.size() > most_bytes) {
-    return tl::unexpected(fmt::format("the text is {} bytes long; the maximum is {}", node.text.size(), most_bytes));
+    return std::unexpected(fmt::format("the text is {} bytes long; the maximum is {}", node.text.size(), most_bytes));
   }
   return node.text;
 }
@@ -90,7 +90,7 @@ Shape<std::string> label(std::string what, bool digit_first) {
     const bool good = !name.empty() && name.size() <= kLongestLabel && name.front() >= (digit_first ? '0' : 'a') &&
                       name.back() != '-' && std::all_of(name.begin(), name.end(), fits);
     if (good) return name;
-    return tl::unexpected(
+    return std::unexpected(
         fmt::format("{} can't be {}; use lower-case letters, digits and \"-\", a letter {}first, at most {} characters",
                     quote(name), what, digit_first ? "or digit " : "", kLongestLabel));
   };
@@ -104,7 +104,7 @@ Shape<bool> flag() {
     const bool is_true = node.text == "true" || node.text == "True" || node.text == "TRUE";
     const bool is_false = node.text == "false" || node.text == "False" || node.text == "FALSE";
     if (!node.quoted && (is_true || is_false)) return is_true;
-    return tl::unexpected(fmt::format("{} is neither true nor false", quote(node.text)));
+    return std::unexpected(fmt::format("{} is neither true nor false", quote(node.text)));
   };
   return scalar<bool>("true or false", {{"type", "boolean"}}, parse, [](bool value) { return Json(value); });
 }
@@ -143,10 +143,10 @@ Shape<Rate> rate(Bounds<double> per_second) {
     if (!value) return value;
     const double found = value->per_second();
     if (found < per_second.least || value->count == 0) {
-      return tl::unexpected(fmt::format("{} is too small; the minimum is {}/s", node.text, per_second.least));
+      return std::unexpected(fmt::format("{} is too small; the minimum is {}/s", node.text, per_second.least));
     }
     if (found > per_second.most) {
-      return tl::unexpected(fmt::format("{} is too large; the maximum is {}/s", node.text, per_second.most));
+      return std::unexpected(fmt::format("{} is too large; the maximum is {}/s", node.text, per_second.most));
     }
     return value;
   };
@@ -173,7 +173,7 @@ Shape<std::string> one_of(std::string what, std::vector<Named> names) {
   for (const Named& named : names) known.push_back(named.name);
   const auto parse = [what, known](const Node& node) -> Parsed<std::string> {
     if (std::find(known.begin(), known.end(), node.text) != known.end()) return node.text;
-    return tl::unexpected(fmt::format("{} is not {}{}", quote(node.text), what, did_you_mean(node.text, known)));
+    return std::unexpected(fmt::format("{} is not {}{}", quote(node.text), what, did_you_mean(node.text, known)));
   };
   return scalar<std::string>(what, names_schema(names), parse, write_text);
 }
@@ -182,7 +182,7 @@ Shape<std::string> exactly(std::string name) {
   const Json schema = {{"const", name}};
   const auto parse = [name](const Node& node) -> Parsed<std::string> {
     if (node.text == name) return name;
-    return tl::unexpected(fmt::format("expected {}, found {}", quote(name), quote(node.text)));
+    return std::unexpected(fmt::format("expected {}, found {}", quote(name), quote(node.text)));
   };
   return scalar<std::string>(quote(name), schema, parse, write_text);
 }

@@ -45,9 +45,9 @@ std::optional<Result<void>> answer_on(Channel& channel) {
   while (true) {
     const Result<Message> message = channel.receive(Deadline::in(std::chrono::milliseconds(1)));
     if (!message && message.error().kind() == ErrorKind::kTimeout) return std::nullopt;
-    if (!message) return Result<void>(tl::unexpected(message.error().context("the cell ended before it answered")));
+    if (!message) return Result<void>(std::unexpected(message.error().context("the cell ended before it answered")));
     if (message->body.contains("error"))
-      return Result<void>(tl::unexpected(error_from_json(message->body.at("error"))));
+      return Result<void>(std::unexpected(error_from_json(message->body.at("error"))));
     if (message->body.contains("done")) return Result<void>();
   }
 }
@@ -188,7 +188,7 @@ Result<std::optional<TrialResult>> CellRunner::look_at(Cell& cell) const {
   if (episode.channel) {
     const std::optional<Result<void>> answer = answer_on(*episode.channel);
     if (!answer) return std::optional<TrialResult>();
-    Result<TrialResult> result = *answer ? judged(episode) : tl::unexpected(answer->error());
+    Result<TrialResult> result = *answer ? judged(episode) : std::unexpected(answer->error());
     return result ? std::optional(*std::move(result)) : failed(result.error());
   }
   std::error_code none;

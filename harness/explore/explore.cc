@@ -33,7 +33,7 @@ Result<Duration> search_length(const std::string& text) {
   document::Mistakes mistakes;
   const auto length = document::duration({std::chrono::seconds(1), std::chrono::hours(24)})
                           .read(document::Node::scalar(text, document::Source::said("--for")), mistakes);
-  if (!length) return tl::unexpected(mistakes.error());
+  if (!length) return std::unexpected(mistakes.error());
   return *length;
 }
 

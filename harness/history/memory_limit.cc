@@ -42,7 +42,7 @@ std::size_t usable_memory() {
   return least;
 }
 
-tl::unexpected<Error> history_too_large(std::string_view problem) {
+std::unexpected<Error> history_too_large(std::string_view problem) {
   return fail(ErrorKind::kInput,
               "{}. This process may use {} MiB of memory. Give it more (a larger machine, the container's limit, "
               "`ulimit -v`), or split the history by key or workload",

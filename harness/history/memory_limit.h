@@ -18,7 +18,7 @@ namespace chamber {
 }
 
 // kInput: `problem`, then the memory that there is and what to do.
-[[nodiscard]] tl::unexpected<Error> history_too_large(std::string_view problem);
+[[nodiscard]] std::unexpected<Error> history_too_large(std::string_view problem);
 
 // The result of `body`, or history_too_large() if an allocation fails in it. `name` is the file's.
 template <typename Body>

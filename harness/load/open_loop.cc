@@ -187,7 +187,7 @@ Result<LoadSummary> OpenLoop::Engine::run(const std::stop_token& stop) {
                                    : fmt::format("{} could not be started in time", result.counts.dropped);
     recorder_->event(EventKind::kLoadEnd, name_, detail);
   }
-  if (!started) return tl::unexpected(started.error());
+  if (!started) return std::unexpected(started.error());
   return result;
 }
 
@@ -208,7 +208,7 @@ Result<void> OpenLoop::Engine::make_ready() {
   for (std::uint32_t i = 0; i < wanted && spawn(); ++i) continue;
   changed_.wait(lock, [this] { return ready_ == alive_; });
   if (alive_ > 0) return {};
-  if (client_error_) return tl::unexpected(Error(*client_error_).context("load " + name_));
+  if (client_error_) return std::unexpected(Error(*client_error_).context("load " + name_));
   return fail(ErrorKind::kHarness, "load {}: no thread could be started", name_);
 }
 

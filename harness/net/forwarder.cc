@@ -404,7 +404,7 @@ Forwarder::Forwarder(std::unique_ptr<Loop> loop) : loop_(std::move(loop)) {}
 Forwarder::~Forwarder() = default;
 
 namespace {
-tl::unexpected<Error> stopped() {
+std::unexpected<Error> stopped() {
   return fail(ErrorKind::kHarness, "the forwarder has stopped");
 }
 }  // namespace

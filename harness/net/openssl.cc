@@ -30,7 +30,7 @@ std::string error_text() {
   return text.empty() ? "no further reason" : text;
 }
 
-tl::unexpected<Error> failure(std::string_view doing) {
+std::unexpected<Error> failure(std::string_view doing) {
   return fail(ErrorKind::kHarness, "{}: {}", doing, error_text());
 }
 

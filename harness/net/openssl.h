@@ -40,7 +40,7 @@ using SessionPtr = std::unique_ptr<SSL_SESSION, Deleter<SSL_SESSION_free>>;
 [[nodiscard]] std::string error_text();
 
 // kHarness with the error queue behind: "signing a certificate: …".
-[[nodiscard]] tl::unexpected<Error> failure(std::string_view doing);
+[[nodiscard]] std::unexpected<Error> failure(std::string_view doing);
 
 // kInput when the text holds none.
 [[nodiscard]] Result<CertificatePtr> certificate_from_pem(const std::string& pem);

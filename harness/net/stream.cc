@@ -32,11 +32,11 @@ Result<short> wait_for(int fd, short events, Deadline deadline) {
   }
 }
 
-tl::unexpected<Error> timed_out(std::string_view doing) {
+std::unexpected<Error> timed_out(std::string_view doing) {
   return fail(ErrorKind::kTimeout, "the deadline passed while {}", doing);
 }
 
-tl::unexpected<Error> peer_error(int error_number, std::string_view doing) {
+std::unexpected<Error> peer_error(int error_number, std::string_view doing) {
   switch (error_number) {
     case ECONNREFUSED:
     case ECONNRESET:
@@ -214,7 +214,7 @@ Stream::Written Stream::write(std::string_view bytes, Deadline deadline) {
     }
     const Result<short> ready = wait_for(fd_.get(), POLLOUT | POLLIN, deadline);
     if (!ready || *ready == 0) {
-      written.result = ready ? timed_out("writing") : tl::unexpected(ready.error());
+      written.result = ready ? timed_out("writing") : std::unexpected(ready.error());
       return written;
     }
     if ((*ready & POLLOUT) == 0) {
@@ -242,7 +242,7 @@ Stream::Written Stream::write_tls(std::string_view bytes, Deadline deadline) {
     const Result<short> events = tls_->wanted(sent, "writing");
     const Result<short> ready = events ? wait_for(fd_.get(), *events, deadline) : events;
     if (!ready || *ready == 0) {
-      written.result = ready ? timed_out("writing") : tl::unexpected(ready.error());
+      written.result = ready ? timed_out("writing") : std::unexpected(ready.error());
       return written;
     }
   }

@@ -16,7 +16,7 @@ Result<int> run_attached(SpawnOptions options, const std::array<int, 3>& streams
   while (true) {
     const Result<ExitStatus> status = process.wait(Deadline::in(kLookEvery));
     if (status) return status->shell_code();
-    if (status.error().kind() != ErrorKind::kTimeout) return tl::unexpected(status.error());
+    if (status.error().kind() != ErrorKind::kTimeout) return std::unexpected(status.error());
     pollfd output{streams[1], 0, 0};
     // A pipe without a reader reports an error.
     const bool hung_up = poll(&output, 1, 0) > 0 && (output.revents & (POLLHUP | POLLERR)) != 0;

@@ -36,7 +36,7 @@ bool lacks_swap_accounting(const fs::path& root) {
   return false;
 }
 
-tl::unexpected<Error> swap_cannot_be_forbidden() {
+std::unexpected<Error> swap_cannot_be_forbidden() {
   return fail_with(
       {fmt::format("this machine has swap, and its kernel cannot switch it off for a cgroup (no {})", kSwapMax),
        "run `sudo swapoff -a`, or boot with swapaccount=1"});

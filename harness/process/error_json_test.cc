@@ -11,7 +11,7 @@ namespace chamber {
 namespace {
 
 TEST(ErrorJson, OnlyTheCauseMakesAnErrorARefusal) {
-  const Error refusal = error_from_json(error_to_json(fail_not_run("it has {} nodes", 2).value().context("starting")));
+  const Error refusal = error_from_json(error_to_json(fail_not_run("it has {} nodes", 2).error().context("starting")));
   EXPECT_EQ(refusal.message(), "starting: not run: it has 2 nodes");
   ASSERT_NE(refusal.cause<NotRun>(), nullptr);
   EXPECT_EQ(refusal.cause<NotRun>()->why, "it has 2 nodes");

@@ -46,12 +46,12 @@ RefusedStep& refused_step() {
   return last;
 }
 
-tl::unexpected<Error> refused(StartStep step, int error_number, const std::string& doing) {
+std::unexpected<Error> refused(StartStep step, int error_number, const std::string& doing) {
   refused_step() = {step, error_number};
   return fail_errno(error_number, "{}", doing);
 }
 
-tl::unexpected<Error> start_failure(const RefusedStep& refusal, const std::string& message) {
+std::unexpected<Error> start_failure(const RefusedStep& refusal, const std::string& message) {
   const auto remedy = diagnose_start(refusal.step, refusal.error_number, NamespaceFacts::read());
   if (!remedy) return fail(ErrorKind::kHarness, "{}", message);
   return fail_with({fmt::format("a cell cannot start ({}): {}", message, remedy->problem), remedy->fix});

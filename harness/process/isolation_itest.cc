@@ -88,7 +88,7 @@ TEST(Isolation, FollowsAnAbsoluteLinkOnTheWay) {
     const auto inside = start_isolated(
         {.arguments = {"--gtest_filter=*FollowsAnAbsoluteLink*"}, .inherited = {}, .keep_visible = {link / "bin"}});
     unsetenv(kStem);
-    const auto status = inside ? inside->wait(Deadline::in(std::chrono::seconds(60))) : tl::unexpected(inside.error());
+    const auto status = inside ? inside->wait(Deadline::in(std::chrono::seconds(60))) : std::unexpected(inside.error());
     fs::remove(link);
     fs::remove_all(target);
     if (!inside && inside.error().message().find(link) == std::string::npos) CHAMBER_LACKS(inside.error().message());

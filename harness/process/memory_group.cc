@@ -89,7 +89,7 @@ Result<std::unique_ptr<MemoryGroup>> MemoryGroup::create(const std::string& name
   if (mkdir(made->folder_.c_str(), 0755) != 0) return fail_errno(errno, "making {}", made->folder_.string());
   if (const auto forbidden = forbid_swap(made->folder_, has_swap()); !forbidden) {
     rmdir(made->folder_.c_str());
-    return tl::unexpected(forbidden.error());
+    return std::unexpected(forbidden.error());
   }
   const fs::path door = made->folder_ / "cgroup.procs";
   made->door_ = Fd(open(door.c_str(), O_WRONLY | O_CLOEXEC));

@@ -12,13 +12,23 @@
 #include <unistd.h>
 
 #include <array>
-#include <boost/process/child.hpp>
-#include <boost/process/error.hpp>
-#include <boost/process/extend.hpp>
 #include <cstring>
 #include <thread>
 
 #include "harness/process/reaper.h"
+
+// Boost 1.86 moved this interface to v1, and 1.88 removed the old names.
+#if __has_include(<boost/process/v1/child.hpp>)
+#include <boost/process/v1/child.hpp>
+#include <boost/process/v1/error.hpp>
+#include <boost/process/v1/extend.hpp>
+namespace boost_process = boost::process::v1;
+#else
+#include <boost/process/child.hpp>
+#include <boost/process/error.hpp>
+#include <boost/process/extend.hpp>
+namespace boost_process = boost::process;
+#endif
 
 namespace chamber {
 namespace {
@@ -121,7 +131,7 @@ void prepare(const ChildPlan& plan) {
 }
 
 // What Boost.Process does for us: fork, exec, and these steps between the two.
-struct Launch : boost::process::extend::handler {
+struct Launch : boost_process::extend::handler {
   explicit Launch(ChildPlan& with) : plan(&with) {}
   template <typename Executor>
   void on_setup(Executor& executor) const {
@@ -148,7 +158,7 @@ struct Launch : boost::process::extend::handler {
 // -1 with errno when there is no child.
 pid_t launch(ChildPlan& plan) {
   // Errors of the steps come through our own pipe, which says which it was.
-  boost::process::child started(boost::process::ignore_error, Launch(plan));
+  boost_process::child started(boost_process::ignore_error, Launch(plan));
   if (!started.valid()) return -1;
   // The reaper waits for it, and nothing else may.
   started.detach();
@@ -184,7 +194,7 @@ Result<Process> Process::spawn(const SpawnOptions& options) {
 
   auto state = std::make_shared<State>();
   const Result<void> forked = reaper().start_child(state, [&plan] { return launch(plan); });
-  if (!forked) return tl::unexpected(forked.error().context("starting " + options.arguments[0]));
+  if (!forked) return std::unexpected(forked.error().context("starting " + options.arguments[0]));
   write_end.reset();
   ChildFailure failure{};
   ssize_t got = 0;

@@ -267,7 +267,7 @@ Result<bool> unskew(pid_t process, const Patch& patch) {
 }  // namespace
 
 Result<void> clocks_can_be_skewed() {
-  if (!patch()) return tl::unexpected(patch().error());
+  if (!patch()) return std::unexpected(patch().error());
   // Root runs the servers as another user.
   if (geteuid() == 0 && !has_capability(CAP_SYS_PTRACE)) {
     return fail_with(
@@ -286,7 +286,7 @@ Result<void> clocks_can_be_skewed() {
 }
 
 Result<std::unique_ptr<SkewedClocks>> SkewedClocks::start(Processes processes, Offset offset, Duration time_to_live) {
-  if (!patch()) return tl::unexpected(patch().error());
+  if (!patch()) return std::unexpected(patch().error());
   std::unique_ptr<SkewedClocks> made(new SkewedClocks(std::move(processes), std::move(offset)));
   for (const pid_t process : made->processes_()) CHAMBER_CHECK(skew(process, *patch(), made->offset_()));
   made->keeper_ = std::jthread(

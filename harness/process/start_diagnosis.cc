@@ -99,7 +99,7 @@ std::optional<Remedy> diagnose_denial(StartStep step, const NamespaceFacts& fact
 
 }  // namespace
 
-tl::unexpected<Error> fail_with(const Remedy& remedy) {
+std::unexpected<Error> fail_with(const Remedy& remedy) {
   return fail_because(remedy, ErrorKind::kHarness, "{}; to fix it: {}", remedy.problem, remedy.fix);
 }
 

@@ -18,7 +18,7 @@ struct Remedy {
 };
 
 // A kHarness error with both in its message.
-[[nodiscard]] tl::unexpected<Error> fail_with(const Remedy& remedy);
+[[nodiscard]] std::unexpected<Error> fail_with(const Remedy& remedy);
 
 // The settings that decide whether this process may create namespaces and mounts.
 struct NamespaceFacts {

@@ -28,11 +28,11 @@ NamespaceFacts user_on_ubuntu(const std::string& label) {
 
 std::string start_message(StartStep step, int error_number, const NamespaceFacts& facts) {
   const auto remedy = diagnose_start(step, error_number, facts);
-  return remedy ? fail_with(*remedy).value().message() : "";
+  return remedy ? fail_with(*remedy).error().message() : "";
 }
 
 TEST(StartDiagnosis, TheFixStaysApartFromTheProblem) {
-  const Error error = fail_with({"it is off", "turn it on"}).value().context("starting");
+  const Error error = fail_with({"it is off", "turn it on"}).error().context("starting");
   EXPECT_EQ(error.message(), "starting: it is off; to fix it: turn it on");
   ASSERT_NE(error.cause<Remedy>(), nullptr);
   EXPECT_EQ(error.cause<Remedy>()->fix, "turn it on");

@@ -271,7 +271,7 @@ Result<PlanRunEnd> run_in_cell(const PlanRun& asked, const fs::path& cell, Progr
   const Result<void> cleaned = folder.close();
   if (ran) return conclude_run(run, folder.path(), cleaned, progress);
   store_error(folder.path(), ran.error());
-  return tl::unexpected(ran.error());
+  return std::unexpected(ran.error());
 }
 
 Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
@@ -346,7 +346,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   if (!ran) {
     store_error(run_folder, ran.error());
     progress.line(fmt::format("logs: {}", (run_folder / "logs").string()));
-    return tl::unexpected(ran.error());
+    return std::unexpected(ran.error());
   }
   return conclude_run(run, run_folder, cleaned, progress);
 }

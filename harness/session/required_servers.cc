@@ -53,7 +53,7 @@ Result<std::vector<fs::path>> visible_paths(const GivenServers& given) {
 Result<void> require_images(const Stack& stack, const kind::ImageCatalogue& images) {
   for (const std::string& server : needed_servers(stack, [&](const auto& name) { return images.server(name).ok(); })) {
     const auto found = images.server(stack.server(server));
-    if (!found) return tl::unexpected(found.error().context("--on kind"));
+    if (!found) return std::unexpected(found.error().context("--on kind"));
   }
   return {};
 }

@@ -158,7 +158,7 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
     for (const std::string& path : node.logs) {
       const auto file = substrate.files().open_file(node.name, path);
       if (!file && file.error().kind() == ErrorKind::kUnavailable) continue;  // never begun
-      if (!file) return tl::unexpected(file.error());
+      if (!file) return std::unexpected(file.error());
       const auto names = secrets_in_log(**file, secrets().all());
       if (!names) {
         unread += fmt::format("; {} of {} was not searched: {}", path, node.name, names.error());

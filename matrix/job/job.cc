@@ -68,7 +68,7 @@ class JobRun {
       if (ended) {
         answered = now();
       } else if (!is_passing(ended.error()) || now() > answered + options_.settings.lease) {
-        return tl::unexpected(ended.error());
+        return std::unexpected(ended.error());
       }
       for (const Deadline next = Deadline::in(kJobPoll); !next.expired();) {
         if (is_whole()) return {};
@@ -108,7 +108,7 @@ class JobRun {
       return fail(ErrorKind::kInput, "the context {} has no namespace {}; create it first", kubectl_.context(), space_);
     }
     may_exist_ = job || is_passing(job.error());
-    if (!job) return tl::unexpected(job.error().context("creating the Job"));
+    if (!job) return std::unexpected(job.error().context("creating the Job"));
     uid_ = fields::text(*job, "/metadata/uid");
     if (fields::at(*job, "/spec/backoffLimitPerIndex").is_null()) {
       return fail(ErrorKind::kInput, "the cluster ignores backoffLimitPerIndex; it needs Kubernetes 1.29 or later");
@@ -143,7 +143,7 @@ class JobRun {
     const Result<json> stored = api_->replace(place(), job).context("moving the Job's deadline");
     if (stored) renewed_ = now();
     // After a conflict with the Job's controller the next look tries again.
-    if (!stored && !is_passing(stored.error())) return tl::unexpected(stored.error());
+    if (!stored && !is_passing(stored.error())) return std::unexpected(stored.error());
     return {};
   }
 
@@ -224,7 +224,7 @@ class JobRun {
       const std::optional<Error> error = link->error();
       if (!error) continue;
       const Error told = error->context("the connection to " + link->pod().name);
-      if (!is_passing(told)) return tl::unexpected(told);
+      if (!is_passing(told)) return std::unexpected(told);
       trouble_ = told.message();
     }
     if (now() < last_connected_ + options_.start_timeout) return {};
@@ -276,7 +276,7 @@ Result<MatrixResult> run_job(const Plan& plan, const kubernetes::Kubectl& kubect
     std::error_code ignored;
     fs::remove(input.at("plan.json"), ignored);
     fs::remove(options.folder, ignored);
-    return tl::unexpected(ran.error());
+    return std::unexpected(ran.error());
   }
   MatrixResult result = CHAMBER_TRY(collector.result(ran ? "the Job ended without it" : ran.error().message()));
   result.started = started;

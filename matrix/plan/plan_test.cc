@@ -79,7 +79,7 @@ class MatrixPlan : public testing::Test {
     const auto catalogue = language::Catalogue::open(folder_);
     EXPECT_TRUE(catalogue.ok());
     const auto read = read_matrix(matrix, "m.yaml");
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     return make_plan(*read, {*environments, *catalogue, vocabulary, why_not_on_platform_, why_no_real_server_});
   }
   Plan good(const std::string& matrix) {

@@ -144,7 +144,7 @@ class Planner {
             row[1] = static_cast<int>(c);
             row.back() = static_cast<int>(s);
             // Invalid settings are not the scenario's misfit, unless the matrix excludes the combination anyway.
-            if (!valid && written.completable(row)) return tl::unexpected(valid.error());
+            if (!valid && written.completable(row)) return std::unexpected(valid.error());
             mark(by_reason["does not fit: " + fitted.misfit], s);
           }
           fitted_[{static_cast<int>(e), static_cast<int>(c), static_cast<int>(s)}] = std::move(fitted);

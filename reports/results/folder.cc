@@ -67,7 +67,7 @@ class Folder final : public Database {
   }
   Result<void> reconnect() override { return {}; }
 
-  tl::unexpected<Error> wrong() const { return fail(ErrorKind::kInput, "{}", sqlite3_errmsg(database_.get())); }
+  std::unexpected<Error> wrong() const { return fail(ErrorKind::kInput, "{}", sqlite3_errmsg(database_.get())); }
 
   std::unique_ptr<sqlite3, Close> database_;
 };

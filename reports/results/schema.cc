@@ -51,7 +51,7 @@ Result<void> migrate(Database& database, int until) {
   // Outside of the transaction, where two may do it at once: the second then finds it made.
   const auto made = database.run("CREATE TABLE IF NOT EXISTS chamber_schema (version INTEGER NOT NULL PRIMARY KEY)");
   const auto read = database.run("SELECT COALESCE(MAX(version), 0) FROM chamber_schema");
-  if (!read) return tl::unexpected(made ? read.error() : made.error());
+  if (!read) return std::unexpected(made ? read.error() : made.error());
   if (std::stoi(read->at(0).at(0).value()) == until) return {};
   return database.transaction([&]() -> Result<void> {
     // Whoever comes second waits for the first here: both write the same row.

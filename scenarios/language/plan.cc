@@ -480,7 +480,7 @@ Json to_json(const Plan& plan) {
 Result<Plan> plan_from_json(std::string_view text, std::string_view name) {
   Mistakes mistakes;
   const std::optional<Node> root = document::parse(text, name, mistakes, kPlanLimits);
-  if (!root) return tl::unexpected(mistakes.error());
+  if (!root) return std::unexpected(mistakes.error());
   std::optional<Saved> saved = saved_shape().read(*root, mistakes);
   CHAMBER_CHECK(mistakes.result());
   visit_settings(saved->plan, [&saved](const std::string& path, auto& located) {

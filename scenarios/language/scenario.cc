@@ -133,8 +133,8 @@ Shape<std::string> test_name_shape(const Vocabulary& vocabulary) {
   if (!names.empty()) return document::one_of("a test of a service", names);
   // A schema cannot have an empty list of choices.
   const auto refuse = [](const Node& node) -> document::Parsed<std::string> {
-    return tl::unexpected(fmt::format("there is no test {}; declare it under `tests` in .chamber/services/NAME.yaml",
-                                      document::quote(node.text)));
+    return std::unexpected(fmt::format("there is no test {}; declare it under `tests` in .chamber/services/NAME.yaml",
+                                       document::quote(node.text)));
   };
   return document::scalar<std::string>("a test of a service", {{"type", "string"}}, refuse,
                                        [](const std::string& name) { return Json(name); });
@@ -427,7 +427,7 @@ Result<ReadScenario> Reader::read(std::string_view text, const ScenarioFile& fil
                                   const std::vector<std::string>& overrides, Variant variant) const {
   Mistakes mistakes;
   const std::optional<Node> root = whole_text(text, file, overrides, variant, stack_, mistakes);
-  if (!root) return tl::unexpected(mistakes.error());
+  if (!root) return std::unexpected(mistakes.error());
   Mistakes unexplained;
   std::optional<Scenario> scenario = quick_.read(*root, unexplained);
   if (!unexplained.none()) scenario = whole_.read(*root, mistakes);
@@ -443,7 +443,7 @@ Result<ResolvedStack> Reader::read_stack(std::string_view text, const ScenarioFi
                                          const std::vector<std::string>& overrides, Variant variant) const {
   Mistakes mistakes;
   const std::optional<Node> root = whole_text(text, file, overrides, variant, stack_, mistakes);
-  if (!root) return tl::unexpected(mistakes.error());
+  if (!root) return std::unexpected(mistakes.error());
   const Node* const stack = root->find("stack");
   if (stack == nullptr) mistakes.add(root->source, "there is no stack; write one, such as stack: production");
   CHAMBER_CHECK(mistakes.result());

@@ -189,7 +189,7 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   if (!made) {
     not_done(made.error());
     // Nobody has the role now, or the like. Anything else is the harness's.
-    return made.error().kind() == ErrorKind::kHarness ? tl::unexpected(made.error()) : Result<void>();
+    return made.error().kind() == ErrorKind::kHarness ? std::unexpected(made.error()) : Result<void>();
   }
   if (breaks_harness(request_.plan, "faults_do_nothing")) made = std::make_unique<Harmless>(std::move(*made));
   Fault& fault = **made;
@@ -223,7 +223,7 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   record(EventKind::kFaultEnd, undone ? *undone : undone.error().message());
   context_.show(subject_, false);
   found(fault.findings());
-  if (!undone) return tl::unexpected(undone.error().context("undoing " + subject_));
+  if (!undone) return std::unexpected(undone.error().context("undoing " + subject_));
   if (*undone != kUndone) tell(*undone);
   return {};
 }
@@ -279,7 +279,7 @@ Result<std::string> FaultInjection::undo(Fault& fault, bool is_proven) {
     context_.states.keep_affected(nodes_);
     for (const std::string& problem : context_.states.end(index_, {}, request_.stop))
       tell(NotRecoveredNote{problem}.text());
-    return tl::unexpected(undone.error());
+    return std::unexpected(undone.error());
   }
   // A failed step stops the run first, so that nothing starts on its end.
   if (!is_proven) context_.ended(index_, false);

@@ -263,7 +263,7 @@ Result<std::vector<FaultOutcome>> FaultSchedule::finish() {
   running_.clear();
   states_.stop_retries();
   for (const Result<void>& end : ends_) {
-    if (!end) return tl::unexpected(end.error());
+    if (!end) return std::unexpected(end.error());
   }
   // What was skipped, or had not begun when the run was stopped, is no fault of this run.
   std::erase_if(outcomes_, [](const FaultOutcome& outcome) { return outcome.name.empty(); });
@@ -301,9 +301,9 @@ Result<FaultSchedule::Chosen> FaultSchedule::choose(const language::FaultEntry& 
     if (!chosen && !may_wait && language::relative_targets_of(entry).empty()) return chosen;
     if (cue.event && !sleep_until(cue.event->seen + entry.delay(), request_.stop))
       return fail(ErrorKind::kInterrupted, "the run was stopped");
-    const Result<void> begun = chosen ? states_.begin(index, chosen->nodes, effects) : tl::unexpected(chosen.error());
+    const Result<void> begun = chosen ? states_.begin(index, chosen->nodes, effects) : std::unexpected(chosen.error());
     if (begun) return chosen;
-    if (now() >= latest || !sleep_until(now() + kLook, request_.stop)) return tl::unexpected(begun.error());
+    if (now() >= latest || !sleep_until(now() + kLook, request_.stop)) return std::unexpected(begun.error());
   }
 }
 

@@ -200,7 +200,7 @@ class Run {
                                     under_load_.stop));
       part.summary = part.loop->run(under_load_.stop);
       part.is_dead = now() - begin > *plan_.duration + faults.load_extension() + kLongestTail - std::chrono::seconds(1);
-      if (!part.summary) return tl::unexpected(part.summary.error());
+      if (!part.summary) return std::unexpected(part.summary.error());
       return {};
     });
     outcome_.load_length = now() - begin;

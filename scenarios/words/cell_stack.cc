@@ -109,7 +109,8 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   for (const ResolvedComponent& component : stack.components) CHAMBER_CHECK(add_instance(component, files, cell));
   for (auto& [name, instance] : cell.instances) {
     const auto& servers = find_definition(definitions(), name)->servers;
-    instance.servers = servers != nullptr ? servers(cell) : std::vector{ServerNeed{{instance.engine}}};
+    const std::vector engine{ServerNeed{{instance.engine}}};
+    instance.servers = servers != nullptr ? servers(cell) : engine;
   }
   return cell;
 }

@@ -38,7 +38,7 @@ void add_named_events(Vocabulary& words) {
 
 Result<std::string> current_version_of(const std::string& server) {
   static const Result<servers::Catalogue> kCatalogue = servers::Catalogue::open();
-  if (!kCatalogue) return tl::unexpected(kCatalogue.error());
+  if (!kCatalogue) return std::unexpected(kCatalogue.error());
   const auto entry = std::ranges::find(kCatalogue->entries, server, &servers::Entry::name);
   return entry == kCatalogue->entries.end() ? std::string() : entry->current;
 }

@@ -7,7 +7,7 @@
 namespace chamber {
 namespace {
 
-tl::unexpected<Error> cannot(std::string_view what, std::string_view node) {
+std::unexpected<Error> cannot(std::string_view what, std::string_view node) {
   return fail(ErrorKind::kHarness, "this substrate cannot {} {}", what, node);
 }
 

@@ -35,7 +35,7 @@ Result<std::string> await_end_of_run(const attach::HomeObjects& home) {
     return fail(ErrorKind::kUnavailable, "it still has the Lease");
   });
   if (ended) return fmt::format("The run {} has ended.", holder);
-  if (ended.error().kind() != ErrorKind::kTimeout) return tl::unexpected(ended.error());
+  if (ended.error().kind() != ErrorKind::kTimeout) return std::unexpected(ended.error());
   return fmt::format(
       "The run {} has not confirmed its end. It is still cleaning up, or it is dead; then run `chamber reap --on "
       "FILE`.",

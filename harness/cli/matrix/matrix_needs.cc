@@ -179,7 +179,7 @@ Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const lang
     const Stack stack = CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id));
     if (target && !(*target)->substrate().has(Capability::kPods)) {
       add_extra_servers(stack, known, servers);
-    } else if (const auto names = target ? (*target)->servers_for_pods(stack) : tl::unexpected(target.error())) {
+    } else if (const auto names = target ? (*target)->servers_for_pods(stack) : std::unexpected(target.error())) {
       servers.insert(names->begin(), names->end());
     } else {
       // The other cases still need their servers.

@@ -37,7 +37,7 @@ Result<std::vector<Duration>> measured_delays(const char* fault, int every_s) {
   const Result<CommandOutput> ended = run_program(options, "", Deadline::in(std::chrono::minutes(5)));
   const Result<History> history = load_history(folder / "run/history.bin");
   std::filesystem::remove_all(folder);
-  if (!ended) return tl::unexpected(ended.error());
+  if (!ended) return std::unexpected(ended.error());
   std::vector<Duration> delays = history ? event_delays(*history) : std::vector<Duration>();
   if (std::ssize(delays) != kDelayRounds) return fail(ErrorKind::kHarness, "{}", ended->output);
   std::ranges::sort(delays);

@@ -44,7 +44,7 @@ Result<Node> read_like(const std::string& like) {
   if (file) return read_extended(*file, catalogue.folders());
   const language::ComponentSpec* const service = language::standard_vocabulary().component(like);
   const bool is_service = service != nullptr && service->declaration;
-  if (!is_service && !like.starts_with("parts/")) return tl::unexpected(file.error());
+  if (!is_service && !like.starts_with("parts/")) return std::unexpected(file.error());
   const std::string text = is_service ? service_scenario(*service) : "extends: " + yaml_string(like);
   if (text.ends_with("load:\n"))
     return fail(ErrorKind::kInput, "{} has no workload; add one under `workloads`", service->declaration->file);

@@ -31,7 +31,7 @@ class ImportBuilder {
 
   // "file:line:column: …" of a byte of the text.
   template <typename... Args>
-  tl::unexpected<Error> wrong(std::size_t offset, fmt::format_string<Args...> format, Args&&... args) const {
+  std::unexpected<Error> wrong(std::size_t offset, fmt::format_string<Args...> format, Args&&... args) const {
     return fail(ErrorKind::kInput, "{}: {}", place(offset), fmt::format(format, std::forward<Args>(args)...));
   }
   [[nodiscard]] std::string place(std::size_t offset) const;

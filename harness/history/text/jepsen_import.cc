@@ -255,7 +255,7 @@ Result<void> JepsenImporter::completion(const Fields& fields, std::uint32_t proc
   const bool unknown = fields.type.is("info");
   if (unknown && !builder_.is_under_way(process)) return {};  // a client says something by itself
   const auto begun = builder_.under_way(process, offset);
-  if (!begun) return tl::unexpected(begun.error());
+  if (!begun) return std::unexpected(begun.error());
   const Value value = without_key(fields);
   if (was_wrong_) return {};
   Operation& operation = builder_.operation(*begun);

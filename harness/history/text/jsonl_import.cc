@@ -44,7 +44,7 @@ class JsonlImporter {
   [[nodiscard]] std::optional<Member> find(std::string_view name, Nulls nulls = Nulls::kNone) const;
   // An error at a member, or at the object's beginning when it has none.
   template <typename... Args>
-  tl::unexpected<Error> wrong(std::string_view name, fmt::format_string<Args...> format, Args&&... args) const {
+  std::unexpected<Error> wrong(std::string_view name, fmt::format_string<Args...> format, Args&&... args) const {
     const auto member = find(name);
     return builder_.wrong(member ? member->name.offset() : object_.offset(), format, std::forward<Args>(args)...);
   }

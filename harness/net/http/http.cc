@@ -106,7 +106,7 @@ Result<Connection> Client::State::connect(Deadline deadline) {
       context = tls_without_resumption;
     }
     Result<void> secured = connection.stream.start_tls(context, deadline);
-    if (!secured) return tl::unexpected(secured.error().context(address->text()));
+    if (!secured) return std::unexpected(secured.error().context(address->text()));
   }
   opened.fetch_add(1, std::memory_order_relaxed);
   return connection;
@@ -144,16 +144,16 @@ std::optional<Exchange> Client::State::exchange(Connection connection, const Req
   const Stream::Written written = connection.stream.write(wire, deadline);
   if (!written.any) {
     if (written.result.ok() || written.result.error().kind() == ErrorKind::kUnavailable) return std::nullopt;
-    return tl::unexpected(CallError(written.result.error(), false));
+    return std::unexpected(CallError(written.result.error(), false));
   }
   const bool timed_out = !written.result && written.result.error().kind() == ErrorKind::kTimeout;
-  if (timed_out) return tl::unexpected(CallError(written.result.error(), true));
+  if (timed_out) return std::unexpected(CallError(written.result.error(), true));
   // A server may answer (413, 503) and close without reading all of the body: that answer is the outcome.
   bool reusable = false;
   Result<Response> response = read_response(connection.stream, request, options.limits, deadline, reusable);
   if (!response) {
     const Error& why = written.result ? response.error() : written.result.error();
-    return tl::unexpected(CallError(why.context(request.method + " " + address->text()), true));
+    return std::unexpected(CallError(why.context(request.method + " " + address->text()), true));
   }
   if (reusable && written.result && !written.answer_waits) give_back(std::move(connection));
   return std::move(response).value();
@@ -164,18 +164,18 @@ Client::Client(Endpoint endpoint, const ClientOptions& options)
 Client::~Client() = default;
 
 Exchange Client::State::call(const Request& request, Deadline deadline) {
-  if (!prepared) return tl::unexpected(CallError(prepared.error(), false));
+  if (!prepared) return std::unexpected(CallError(prepared.error(), false));
   thread_local std::string wire;
   wire.clear();
   const Result<void> written = append_request(request, host, wire);
-  if (!written) return tl::unexpected(CallError(written.error(), false));
+  if (!written) return std::unexpected(CallError(written.error(), false));
   while (std::optional<Connection> kept = take_idle()) {
     if (auto outcome = exchange(std::move(*kept), request, wire, deadline)) return std::move(*outcome);
   }
   Result<Connection> fresh = connect(deadline);
-  if (!fresh) return tl::unexpected(CallError(fresh.error(), false));
+  if (!fresh) return std::unexpected(CallError(fresh.error(), false));
   if (auto outcome = exchange(std::move(*fresh), request, wire, deadline)) return std::move(*outcome);
-  return tl::unexpected(CallError(
+  return std::unexpected(CallError(
       Error(ErrorKind::kUnavailable, address->text() + " closed the connection before it took the request"), false));
 }
 

@@ -42,7 +42,7 @@ class CallError : public Error {
 };
 
 // CHAMBER_TRY(client.call(…)) works in a function that returns Result: the error is then the plain Error.
-using Exchange = tl::expected<Response, CallError>;
+using Exchange = std::expected<Response, CallError>;
 
 struct ClientOptions {
   std::size_t idle_most = 256;                       // connections that are kept open for later calls

@@ -44,7 +44,7 @@ Result<nlohmann::json> call_json(Client& client, const Request& request, Deadlin
   const Response response = CHAMBER_TRY(client.call(request, deadline));
   Result<nlohmann::json> answer = expect_json(response).context(request.method + " " + request.target);
   if (answer) return answer;
-  return tl::unexpected(
+  return std::unexpected(
       answer.error().because(Refusal{request.target, response.status, response.body.substr(0, kShown)}));
 }
 

@@ -14,7 +14,7 @@ constexpr std::string_view kHeadEnd = "\r\n\r\n";
 // What is set aside at once for a body of an announced length: a hostile length must not cost memory before bytes come.
 constexpr std::uint64_t kReserveLongest = 1024 * 1024;
 
-tl::unexpected<Error> malformed(std::string_view what, std::string_view text) {
+std::unexpected<Error> malformed(std::string_view what, std::string_view text) {
   std::string shown;
   for (const char c : text.substr(0, 80)) shown += (c >= ' ' && c < 0x7f) ? c : '?';
   return fail(ErrorKind::kSystem, "malformed HTTP: {}: '{}'", what, shown);

@@ -98,7 +98,7 @@ Result<PlanRunEnd> run_attached(const PlanRun& asked, const AttachedPlatform& pl
     if (is_scheduled && end.cleaned && !end.was_stopped && end.ran.error().cause<NotRun>() != nullptr)
       CHAMBER_CHECK(block_scheduled_runs(cluster, ""));
     return interrupted() ? fail(ErrorKind::kInterrupted, "interrupted: {}", end.ran.error())
-                         : tl::unexpected(end.ran.error());
+                         : std::unexpected(end.ran.error());
   }
   for (const Clue& note : end.notes) {
     progress.line(fmt::format("note: {} ({})", note.fact, note.seen_in));

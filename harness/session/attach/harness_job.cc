@@ -78,7 +78,7 @@ Result<void> remove_job(const AttachedCluster& cluster, const std::string& id) {
 Result<void> reap_in_job(const AttachedCluster& cluster, const std::string& id, const CellEvent& on_event) {
   const Result<json> answer = ask_harness_job(cluster, id, {{"do", "reap"}}, {}, on_event);
   CHAMBER_CHECK(remove_job(cluster, id));
-  return answer ? Result<void>() : tl::unexpected(answer.error());
+  return answer ? Result<void>() : std::unexpected(answer.error());
 }
 
 }  // namespace
@@ -101,7 +101,7 @@ Result<json> ask_harness_job(const AttachedCluster& cluster, const std::string& 
         return {};
       });
   if (!talked) return fail(ErrorKind::kHarness, "the harness pod {} is lost: {}", pod, talked.error());
-  if (answer.contains("error")) return tl::unexpected(error_from_json(answer.at("error")));
+  if (answer.contains("error")) return std::unexpected(error_from_json(answer.at("error")));
   return answer;
 }
 

@@ -50,7 +50,7 @@ json detach_message(std::optional<std::chrono::seconds> length) {
 
 Result<CellConnection> CellConnection::to(const fs::path& cell_folder) {
   auto channel = Channel::connect(cell_folder / kControlSocket);
-  if (!channel) return tl::unexpected(channel.error().context("the cell " + cell_folder.filename().string()));
+  if (!channel) return std::unexpected(channel.error().context("the cell " + cell_folder.filename().string()));
   return CellConnection(std::move(*channel));
 }
 
@@ -82,7 +82,7 @@ Result<json> CellConnection::command(const json& request, const CellEvent& on_ev
     if (body.contains("error")) {
       const Error error = error_from_json(body["error"]);
       if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted: {}", error.message());
-      return tl::unexpected(error);
+      return std::unexpected(error);
     }
     if (body.contains("done")) return body;
     if (on_event) on_event(body);

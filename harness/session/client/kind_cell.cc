@@ -241,7 +241,8 @@ class KindCell final : public OwnedCell {
       }
       const json& body = message->body;
       // Masked again, because only this process knows generated values.
-      if (body.contains("error")) return tl::unexpected(error_from_json(error_to_json(error_from_json(body["error"]))));
+      if (body.contains("error"))
+        return std::unexpected(error_from_json(error_to_json(error_from_json(body["error"]))));
       if (body.contains("progress")) stages.go_on_to(body["progress"]);
       if (!body.contains("done")) continue;
       stages.go_on_to("");
@@ -273,7 +274,7 @@ class KindCell final : public OwnedCell {
     const auto ended = process_.wait(Deadline::in(stop_timeout_));
     if (!is_masked) CHAMBER_CHECK(remove_logs(folder_.path()));
     if (!ended)
-      return tl::unexpected(
+      return std::unexpected(
           ended.error().context(fmt::format("removing the cluster within {} (timeouts.stop)", human(stop_timeout_))));
     if (ended->success()) return {};
     return fail(ErrorKind::kHarness, "removing the cluster failed; see {}",

@@ -57,7 +57,7 @@ class LocalCell final : public OwnedCell {
     CHAMBER_CHECK(process_.signal(SIGKILL));
     const auto ended = process_.wait(Deadline::in(stop_timeout_));
     if (!ended)
-      return tl::unexpected(
+      return std::unexpected(
           ended.error().context(fmt::format("ending the cell within {} (timeouts.stop)", human(stop_timeout_))));
     Result<void> removed = is_masked ? Result<void>() : remove_logs(folder_.path());
     CHAMBER_CHECK(folder_.close(kind::remove_outside()));
@@ -103,7 +103,7 @@ Result<std::unique_ptr<OwnedCell>> start_local_cell(const StartCell& request) {
     for (const char* name : {kLedger, "lock"}) fs::remove(folder.path() / name, problem);
     if (!existed) fs::remove(folder.path(), problem);
     if (problem) log::warn("removing {}: {}", folder.path().string(), problem.message());
-    return tl::unexpected(process.error());
+    return std::unexpected(process.error());
   }
   return std::unique_ptr<OwnedCell>(
       new LocalCell(std::move(folder), std::move(*process), CellConnection(std::move(ours)), request.stop_timeout));

@@ -59,7 +59,7 @@ class CellHost {
     const auto theirs = on_kind_ ? kind::make_files_for_owner_of(cell_.path()) : Result<void>();
     const Result<void> logging = !theirs ? theirs : log::to_file(cell_.path() / "harness.log", log::Level::kInfo);
     auto listener = ChannelListener::bind(cell_.path() / kControlSocket);
-    Result<void> ready = !logging ? logging : listener ? Result<void>() : tl::unexpected(listener.error());
+    Result<void> ready = !logging ? logging : listener ? Result<void>() : std::unexpected(listener.error());
     if (ready && on_kind_) ready = await_owner(*listener);
     if (!ready) {
       static_cast<void>(owner_.send(error_json(ready.error())).ok());  // the exit code says it too

@@ -76,7 +76,7 @@ Result<kubernetes::Preparation> prepared(const kubernetes::PlatformFile& platfor
   const auto tools = CHAMBER_TRY(RenderTools::open(surroundings));
   auto sources = kubernetes::render_platform(platform, tools->renderer());
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was being rendered");
-  if (!sources) return tl::unexpected(sources.error());
+  if (!sources) return std::unexpected(sources.error());
   CHAMBER_CHECK(kubernetes::take_copies(*sources, tools->renderer()));
   if (edit) edit(*sources);
   kubernetes::Preparation preparation = CHAMBER_TRY(

@@ -51,7 +51,7 @@ Result<nlohmann::json> UpstreamRenderer::call(const std::string& operation, cons
       exchange(request.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
   if (!line) {
     stop();
-    return tl::unexpected(line.error());
+    return std::unexpected(line.error());
   }
   nlohmann::json reply = nlohmann::json::parse(*line, nullptr, false);
   if (!reply.is_object()) return fail(ErrorKind::kHarness, "the reply of chamber-render is not JSON");
@@ -61,7 +61,7 @@ Result<nlohmann::json> UpstreamRenderer::call(const std::string& operation, cons
 
 Result<void> UpstreamRenderer::start() {
   if (!program_) program_.emplace(renderer_program(surroundings_));
-  if (!*program_) return tl::unexpected(program_->error());
+  if (!*program_) return std::unexpected(program_->error());
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) return fail_errno(errno, "socketpair");
   socket_.reset(ends[0]);

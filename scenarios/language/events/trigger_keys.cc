@@ -38,15 +38,15 @@ Shape<std::string> event_name_shape(const Vocabulary& vocabulary) {
   const auto parse =
       [names, problem = vocabulary.events_problem](const document::Node& node) -> document::Parsed<std::string> {
     if (std::ranges::count(names, node.text) > 0) return node.text;
-    if (!problem.empty()) return tl::unexpected("the list of events cannot be read: " + problem);
+    if (!problem.empty()) return std::unexpected("the list of events cannot be read: " + problem);
     if (document::parse_duration(node.text))
-      return tl::unexpected(node.text +
-                            " is a time, not an event; write `at` for a fault's start, and `for` for its length");
+      return std::unexpected(node.text +
+                             " is a time, not an event; write `at` for a fault's start, and `for` for its length");
     const std::string near = document::closest(node.text, names);
-    return tl::unexpected(fmt::format("there is no event {}; {}`chamber list events` shows all",
-                                      document::quote(node.text),
-                                      near.empty() ? "write a named event or a map such as {role: vault.leader}; "
-                                                   : "did you mean " + document::quote(near) + "?; "));
+    return std::unexpected(fmt::format("there is no event {}; {}`chamber list events` shows all",
+                                       document::quote(node.text),
+                                       near.empty() ? "write a named event or a map such as {role: vault.leader}; "
+                                                    : "did you mean " + document::quote(near) + "?; "));
   };
   return document::scalar<std::string>("an event's name", document::names_schema(events), parse,
                                        [](const std::string& name) { return document::Json(name); });

@@ -26,7 +26,7 @@ document::Shape<std::string> any_scalar_text() {
       "a text", {{"type", {"string", "number", "boolean"}}},
       [](const Node& node) -> document::Parsed<std::string> {
         if (node.text.find('\0') == std::string::npos && node.text.size() <= kMostCommandBytes) return node.text;
-        return tl::unexpected(
+        return std::unexpected(
             fmt::format("the text has a zero byte, or more than {} bytes; move it into a file of the "
                         "project",
                         kMostCommandBytes));

@@ -145,7 +145,7 @@ void StepClaims::before_command(std::size_t step) {
 }
 
 Result<bool> StepClaims::has_survived(const Marker& marker, bool may_wait) const {
-  if (!marker.written) return tl::unexpected(marker.written.error());
+  if (!marker.written) return std::unexpected(marker.written.error());
   const auto look = [&] { return support_of(marker.component).has_marker(request_.platform, *marker.written); };
   if (!may_wait) return look();
   return stays_true(look, kTakesEffect, request_.platform.component_of(marker.component)->healing_time(),
