@@ -7,9 +7,6 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
 class StagingError(Exception):
@@ -38,7 +35,7 @@ def require(condition: object, otherwise: str) -> None:
         raise StagingError(otherwise)
 
 
-def eventually(what: str, attempt: Callable[[], T], timeout: float = 180, every: float = 1) -> T:
+def eventually[T](what: str, attempt: Callable[[], T], timeout: float = 180, every: float = 1) -> T:
     """Repeats `attempt` until it raises neither StagingError nor OSError."""
     deadline = time.monotonic() + timeout
     while True:
@@ -50,6 +47,6 @@ def eventually(what: str, attempt: Callable[[], T], timeout: float = 180, every:
         time.sleep(every)
 
 
-def side_by_side(jobs: Iterable[Callable[[], T]]) -> list[T]:
+def side_by_side[T](jobs: Iterable[Callable[[], T]]) -> list[T]:
     with ThreadPoolExecutor(max_workers=64) as pool:
         return [future.result() for future in [pool.submit(job) for job in jobs]]

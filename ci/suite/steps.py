@@ -11,12 +11,11 @@ import subprocess
 import time
 import xml.etree.ElementTree
 from collections.abc import Sequence
-from typing import IO, Protocol, TypeVar
+from typing import IO, Protocol
 
 from .needs import CELL_REMOVAL_SECONDS
 from .results import Result, Status
 
-T = TypeVar("T")
 Share = tuple[int, int]  # (2, 5) is the second of five
 OUTPUT_SECONDS = 60  # for the rest of the output, after a command has ended
 LAST_LINES = 20
@@ -33,7 +32,7 @@ class Step(Protocol):
     def run(self, folder: pathlib.Path) -> list[Result]: ...
 
 
-def share_of(items: Sequence[T], share: Share) -> list[T]:
+def share_of[T](items: Sequence[T], share: Share) -> list[T]:
     return list(items[share[0] - 1::share[1]])
 
 
