@@ -42,5 +42,6 @@ exclude:
   - {scenario: seal/root-token-revoked-and-regenerated, because: "from 2.0 on, Vault generates no root token from shares alone"}
   - {scenario: seal/kms-*, because: "their KMS is an emulator, which the gate's rule real_engines refuses"}
   - {scenario: failover/postgres-killed-for-memory, because: "it needs root, and jobs on hosted runners are not root"}
+  - {scenario: failover/*-clock-*, because: "skew_clock needs amd64; remove this line if every runner has it"}
   - {configuration: minimal, substrate: local, because: a local case has the whole platform}
 run: {retries: 1}

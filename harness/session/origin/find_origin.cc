@@ -69,8 +69,12 @@ void add_git_state(const std::filesystem::path& directory, const std::vector<std
   // Other untracked files, such as the results of earlier runs, are no change.
   const std::optional<std::string> changes = git({"status", "--porcelain", "--untracked-files=no"});
   // A command can reach a script without naming its path.
-  const std::optional<std::string> scripts = git({"--no-literal-pathspecs", "ls-files", "--others",
-                                                  "--exclude-standard", "--", "*.sh", "*.bash", "*.py", "*.sql"});
+  std::vector<std::string> listing{
+      "--no-literal-pathspecs", "ls-files", "--others", "--exclude-standard", "--", "*.sh", "*.bash", "*.py", "*.sql"};
+  // GitLab keeps only a cache that is inside the checkout.
+  if (is_below_directory(surroundings.cache, *top))
+    listing.push_back(":(exclude,literal)" + surroundings.cache.string());
+  const std::optional<std::string> scripts = git(listing);
   if (!changes || !scripts) return;
   origin.git_clean =
       changes->empty() && scripts->empty() && std::ranges::all_of(files, [&](const std::filesystem::path& file) {

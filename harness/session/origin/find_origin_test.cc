@@ -41,6 +41,8 @@ TEST(FindOrigin, HasTheCommitAndTheDigestOfEachScript) {
   EXPECT_THAT(origin().commit_text(), testing::MatchesRegex("[0-9a-f]{40}, clean"));
   shell("mkdir lib; touch lib/helper.sh");
   EXPECT_EQ(origin().git_clean, false) << "the script may call one that is in no commit";
+  around.cache = folder / "lib";
+  EXPECT_EQ(origin().git_clean, true) << "the servers have scripts too";
   shell("rm -r lib");
   write_bytes(folder / "restore.sh", "exit 1");
   EXPECT_EQ(origin().git_clean, false);
