@@ -80,6 +80,7 @@ Result<int> describe(const DescribeOptions& options) {
   if (options.scenario.empty() && !options.common.environment.empty()) return describe_environment(options.common);
   if (options.scenario.empty()) return fail(ErrorKind::kInput, "say which scenario; `chamber list` has them");
   language::PlanRequest request = CHAMBER_TRY(CHAMBER_TRY(language::Catalogue::open()).request(options.scenario));
+  CHAMBER_CHECK(language::refuse_chart_values(language::chart_values_in(options.overrides)));
   request.overrides = options.overrides;
   CHAMBER_TRY(matrix::choose_environment(options.common.environment, kLocal, vocabulary)).apply_to(request);
   request.variant = options.broken ? language::Variant::kBroken : language::Variant::kHealthy;

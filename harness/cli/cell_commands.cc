@@ -79,6 +79,7 @@ Result<int> up(const UpOptions& options) {
   Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
   if (!options.in.empty()) {
     if (options.has_operator) return fail(ErrorKind::kInput, "--operator is for a new cell; leave out --in");
+    CHAMBER_CHECK(language::refuse_chart_values(language::chart_values_in(options.overrides)));
     const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
     CellConnection connection = CHAMBER_TRY(CellConnection::to(cell));
     const json result = CHAMBER_TRY(bring_up(connection, options, stored_timeouts(cell).start, progress));
@@ -86,7 +87,7 @@ Result<int> up(const UpOptions& options) {
   } else {
     const auto environment = CHAMBER_TRY(
         matrix::choose_environment(options.common.environment, options.on, language::standard_vocabulary()));
-    const Target target = CHAMBER_TRY(Target::parse(options.on));
+    const Target target = CHAMBER_TRY(Target::parse(options.on, language::chart_values_in(options.overrides)));
     Stack stack = CHAMBER_TRY(stack_to_bring_up(options, environment, target));
     if (!names_platform(options.on))
       announce_setup(CHAMBER_TRY(resolved_stack_named(options.stack, options.overrides, environment)), environment,

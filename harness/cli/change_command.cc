@@ -164,6 +164,7 @@ bool holds_only_runs(const std::filesystem::path& directory) {
 }
 
 Result<int> read_and_test_change(const ChangeOptions& options) {
+  CHAMBER_CHECK(language::refuse_chart_values(language::chart_values_in(options.overrides)));
   if (!names_platform(options.on))
     return fail(ErrorKind::kInput, "--on: a change needs a platform file (NAME.yaml), not '{}'", options.on);
   if (!options.out.empty()) CHAMBER_CHECK(check_output_directory(options.out, holds_only_runs));

@@ -235,7 +235,7 @@ Result<int> print_schedule(const ChaosOptions& options, const Target& target, co
 }
 
 Result<int> chaos(const ChaosOptions& options) {
-  const Target target = CHAMBER_TRY(Target::parse(options.on));
+  const Target target = CHAMBER_TRY(Target::parse(options.on, language::chart_values_in(options.overrides)));
   const std::uint64_t seed = options.seed.value_or(draw_seed());
   ChaosPlanRequest request{.length = CHAMBER_TRY(duration_from(options.length, "--for")),
                            .seed = seed,

@@ -67,6 +67,7 @@ Result<language::Plan> plan_of(const RunOptions& options, const matrix::ChosenEn
   if (options.in.empty()) {
     real = CHAMBER_TRY(timing_overrides(options, plan));
   } else {
+    CHAMBER_CHECK(language::refuse_chart_values(plan.chart_values));
     const Stack cell = CHAMBER_TRY(stack_of_cell(options));
     request.tuning = {cell.is_fast ? language::kFast : language::kUpstream, {}};
     if (**request.tuning != *plan.stack.tuning) plan = CHAMBER_TRY(language::make_plan(request, reader));
@@ -111,7 +112,7 @@ Result<PlanRunEnd> run_where_asked(const RunOptions& options, PlanRun run, Progr
 }
 
 Result<int> print_harms(const PlanRun& run, Progress& progress) {
-  const Target target = CHAMBER_TRY(Target::parse(run.on));
+  const Target target = CHAMBER_TRY(Target::parse(run.on, run.plan.chart_values));
   if (!target.is_attached())
     return fail(ErrorKind::kInput,
                 "--plan-only needs --on with an attach file; `chamber describe` prints any scenario");

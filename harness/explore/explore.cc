@@ -43,7 +43,7 @@ Result<language::Plan> baseline_plan(const Space& space) {
 }
 
 Result<Space> space_on_this_machine(const Options& options, bool keeps_runbook) {
-  const Target target = CHAMBER_TRY(Target::parse(options.on));
+  const Target target = CHAMBER_TRY(Target::parse(options.on, language::chart_values_in(options.overrides)));
   const Capabilities machine = target.machine();
   SpaceRequest request{
       .like = options.like,

@@ -284,8 +284,8 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
                 "{} needs two revisions of a platform; run `chamber change`, as in the `command` of its run.json",
                 *plan.name);
   }
-  const Target target =
-      run.change != nullptr ? Target::of_revision(run.on, run.change->platform) : CHAMBER_TRY(Target::parse(run.on));
+  const Target target = run.change != nullptr ? Target::of_revision(run.on, run.change->platform)
+                                              : CHAMBER_TRY(Target::parse(run.on, plan.chart_values));
   // An attached run is admitted before its platform's cycle is applied.
   if (target.is_attached() && plan.shift)
     return fail(ErrorKind::kInput, "{}: `shift` needs a cell; remove it with an attach file",

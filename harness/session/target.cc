@@ -40,7 +40,7 @@ const SubstrateDriver& driver_of(std::string_view substrate) {
 Target::Target(std::string on, const SubstrateLimits& substrate)
     : on_(std::move(on)), substrate_(&substrate), driver_(&driver_of(substrate.name)) {}
 
-Result<Target> Target::parse(const std::string& on) {
+Result<Target> Target::parse(const std::string& on, const std::vector<std::string>& values) {
   const SubstrateLimits* const limits = find_substrate(on);
   if (limits == nullptr) {
     return fail(ErrorKind::kInput, "there is no substrate '{}'; use {}, {} or a platform file (NAME.yaml)", on, kLocal,
@@ -50,6 +50,8 @@ Result<Target> Target::parse(const std::string& on) {
   target.is_attached_ = names_platform(on) && attach::is_attach_file(on);
   if (names_platform(on) && !target.is_attached_)
     target.platform_ = CHAMBER_TRY(kubernetes::read_platform(on, known_components()));
+  if (target.platform_) target.platform_->rendering.values = values;
+  if (!target.platform_) CHAMBER_CHECK(language::refuse_chart_values(values));
   return target;
 }
 
@@ -196,6 +198,7 @@ Result<std::unique_ptr<OwnedCell>> Target::start_cell(const StartCell& request, 
   CHAMBER_CHECK(require_machine(stack, given));
   StartCell with_servers = request;
   with_servers.given_servers = given;
+  if (foreseen_) with_servers.advice = foreseen_->advice;
   if (const auto& commands = stack.operator_node) {
     // A pod gets the project as a whole.
     if (substrate_->has(Capability::kPods) && is_within(users_home(), commands->project)) {

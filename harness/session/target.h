@@ -21,8 +21,8 @@ struct SubstrateDriver;   // harness/session/drivers/driver.h
 // One thread.
 class Target {
  public:
-  // kInput when `on` is neither a substrate nor a platform file that can be read.
-  [[nodiscard]] static Result<Target> parse(const std::string& on);
+  // kInput when `on` is neither a substrate nor a platform file that can be read. See Plan::chart_values.
+  [[nodiscard]] static Result<Target> parse(const std::string& on, const std::vector<std::string>& values = {});
   // Another revision of the platform file `on`.
   [[nodiscard]] static Target of_revision(const std::string& on, kubernetes::PlatformFile platform);
   // For the process inside a cell of a platform file. It cannot read that file, which was examined outside.

@@ -56,6 +56,7 @@ struct Plan {
   NameMap hosts = {};
   NameMap units = {};
   std::optional<std::string> resumes_at = {};  // the step of `run --from`: see steps/step_list.h
+  std::vector<std::string> chart_values = {};  // see chart_values_in(). Not stored: they change the cell, not the run
 };
 
 struct PlanRequest {
@@ -75,6 +76,11 @@ struct PlanRequest {
 // Reads and resolves a scenario file; its name must be the scenario's, its folder is the family.
 [[nodiscard]] Result<Plan> make_plan(const PlanRequest& request, const Vocabulary& vocabulary);
 [[nodiscard]] Result<Plan> make_plan(const PlanRequest& request, const Reader& reader);
+
+// The overrides "values.RELEASE.KEY=VALUE" without their first word. They are for a platform file's charts.
+[[nodiscard]] std::vector<std::string> chart_values_in(const std::vector<std::string>& overrides);
+// kInput unless there are none, for a command that installs no platform file.
+Result<void> refuse_chart_values(const std::vector<std::string>& values);
 
 // Gives a plan with commands those names of an environment that it lacks, except hosts that its stack has no node for.
 void add_team_names(Plan& plan, const NameMap& hosts, const NameMap& units);

@@ -199,6 +199,7 @@ void apply_overrides(Node& root, const std::vector<std::string>& assignments,
     if (Node* const stack = root.find("stack")) expand_short_forms(*stack);
   }
   for (const std::string& assignment : assignments) {
+    if (!place && sets_chart_value(assignment)) continue;
     if (assignment.starts_with("extends=")) {
       mistakes.add(document::Source::setting("extends"), "`extends` cannot be overridden; set single values instead");
     }

@@ -176,6 +176,10 @@ struct StackEnvironment {
   NameMap units = {};
 };
 
+[[nodiscard]] inline bool sets_chart_value(std::string_view assignment) {
+  return assignment.starts_with("values.") && assignment.contains('=');
+}
+
 // Applies them to a scenario that has its overrides. A value of --set or of the broken variant stays.
 void apply_environment(document::Node& root, const StackEnvironment& environment,
                        const document::Shape<StackEntry>& shape, document::Mistakes& mistakes);

@@ -7,6 +7,7 @@
 #include "fixtures/substrates/attach/attach_file.h"
 #include "harness/base/not_run.h"
 #include "harness/session/client/fill_cell.h"
+#include "harness/session/typed.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -37,9 +38,11 @@ Result<CaseRun> run_of_case(const matrix::Case& test, const language::Catalogue&
   return CaseRun{std::move(plan), std::move(on), std::move(request)};
 }
 
-Result<const Target*> target_of(const std::string& on, Targets& targets) {
-  if (!targets.contains(on)) targets.emplace(on, CHAMBER_TRY(Target::parse(on)));
-  return &targets.at(on);
+Result<const Target*> target_of(const std::string& on, const language::Plan& plan, Targets& targets) {
+  const std::vector<std::string> values = names_platform(on) ? plan.chart_values : std::vector<std::string>();
+  const std::string key = on + set_arguments(values);
+  if (!targets.contains(key)) targets.emplace(key, CHAMBER_TRY(Target::parse(on, values)));
+  return &targets.at(key);
 }
 
 void add_extra_servers(const Stack& stack, const servers::Catalogue& known, std::set<std::string>& servers) {
@@ -66,7 +69,7 @@ Result<language::ResolvedStack> stack_as_written(const language::Catalogue& cata
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
                        Targets& targets) {
   const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
-  const Target& target = *CHAMBER_TRY(target_of(asked.on, targets));
+  const Target& target = *CHAMBER_TRY(target_of(asked.on, asked.plan, targets));
   CHAMBER_CHECK(admit_data(CHAMBER_TRY(language::cell_stack(asked.plan)), target, common.runs));
   CHAMBER_CHECK(target.require_possible(asked.plan));
   CHAMBER_CHECK(target.require_real_servers(asked.plan, common.servers));
@@ -121,7 +124,7 @@ Result<std::string> why_not_on_platform(const std::string& file, const language:
   if (!std::filesystem::exists(file, error)) {
     return fail(ErrorKind::kInput, "{} does not exist; `chamber init --from .` in your repository writes one", file);
   }
-  return CHAMBER_TRY(target_of(file, targets))->why_not_on_platform(plan);
+  return CHAMBER_TRY(target_of(file, plan, targets))->why_not_on_platform(plan);
 }
 
 Result<std::function<std::string(const language::Plan&)>> real_server_check(const GivenServers& given) {
@@ -174,7 +177,7 @@ Result<std::set<std::string>> extra_servers(const matrix::Plan& plan, const lang
   for (const matrix::Case& test : plan.cases) {
     if (test.cannot) continue;
     const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue).context(test.id));
-    const auto target = target_of(asked.on, targets);
+    const auto target = target_of(asked.on, asked.plan, targets);
     if (target && (*target)->is_attached()) continue;
     const Stack stack = CHAMBER_TRY(language::cell_stack(asked.plan).context(test.id));
     if (target && !(*target)->substrate().has(Capability::kPods)) {

@@ -174,6 +174,12 @@ class KindCell final : public OwnedCell {
     return {};
   }
 
+  void reword_warnings(const std::map<std::string, std::string>& advice) {
+    for (Clue& remark : platform_->remarks) {
+      if (advice.contains(remark.fact)) remark.fact = advice.at(remark.fact);
+    }
+  }
+
   Result<void> install(const BuiltInOperator& built_in, const kind::InstallPlan& plan, const Stack& stack,
                        const CellEvent& on_event) {
     CHAMBER_CHECK(install(built_in.platform(), plan, stack, on_event));
@@ -192,6 +198,7 @@ class KindCell final : public OwnedCell {
                  {"ports", ports_}};
     if (platform_) {
       request["found"] = document::write_json(document::many(found_shape()), platform_->components);
+      request["monitoring"] = platform_->monitoring;
       CHAMBER_CHECK(remember(as_in_cell(*platform_, stack), folder_.path()));
     }
     std::vector<int> descriptors{folder_.lock_fd()};
@@ -327,6 +334,7 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
                              platform ? platform->fill_in.zones : stack.kubernetes_zones, plan.has_value(), own_images,
                              on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, stack, on_event));
+  if (platform) cell->reword_warnings(request.advice);
   if (built_in) CHAMBER_CHECK(cell->install(*built_in, *plan, stack, on_event));
   if (request.change != nullptr) CHAMBER_CHECK(cell->take_change(*request.change, on_event));
   return cell;

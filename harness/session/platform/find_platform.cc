@@ -131,7 +131,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                     .kubernetes_zones = platform.fill_in.zones,
                     .built_in = platform.built_in,
                     .changes = preparation.changes,
-                    .path = fs::absolute(platform.file).string()};
+                    .path = fs::absolute(platform.file).string(),
+                    .monitoring = preparation.monitoring};
   const PodServices services = pod_services(stack);
   const Deadline deadline = Deadline::in(kRollout);
   std::optional<Deadline> for_jobs;

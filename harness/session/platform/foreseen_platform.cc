@@ -11,6 +11,7 @@
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/discovery/obstacles.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
+#include "fixtures/kubernetes/sources/render/values.h"
 #include "fixtures/registry/registry.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/render_tools.h"
@@ -43,11 +44,19 @@ void add_obstacles(const kubernetes::Forecast& forecast, TeamPlatform& team) {
   }
 }
 
-void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, TeamPlatform& team) {
+void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, kubernetes::Renderer& renderer,
+                  TeamPlatform& team) {
   team.components = kubernetes::recognise(forecast.inventory, forecast.known, hints);
   add_obstacles(forecast, team);
   add_found_services(pod_services(), forecast.inventory, team.components);
   std::vector<Clue> remarks = kubernetes::remarks_on(forecast.inventory, forecast.known, team.components);
+  for (Clue& remark : remarks) {
+    const auto origin = forecast.origins.find(remark.seen_in);
+    if (remark.setting.empty() || origin == forecast.origins.end()) continue;
+    std::string advice = kubernetes::rendering::with_value_named(remark, origin->second, renderer);
+    team.advice.emplace(remark.fact, advice);
+    remark.fact = std::move(advice);
+  }
   for (FoundComponent& component : team.components) {
     for (const std::string& lack : component.missing) {
       if (std::ranges::count(team.errors, lack, &Clue::fact) > 0) continue;
@@ -69,25 +78,31 @@ void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints&
   team.remarks.insert(team.remarks.end(), remarks.begin(), remarks.end());
 }
 
+Result<kubernetes::Preparation> prepared_by(kubernetes::Renderer& renderer, const kubernetes::PlatformFile& platform,
+                                            const EditSources& edit) {
+  auto sources = kubernetes::render_platform(platform, renderer);
+  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was being rendered");
+  if (!sources) return std::unexpected(sources.error());
+  CHAMBER_CHECK(kubernetes::take_copies(*sources, renderer));
+  if (edit) edit(*sources);
+  kubernetes::Preparation preparation = CHAMBER_TRY(
+      kubernetes::prepare(*std::move(sources), platform.fill_in, known_components().recognisers, platform.hints));
+  put_before(renderer.changes, preparation.changes);
+  put_before(renderer.warnings, preparation.problems);
+  return preparation;
+}
+
 }  // namespace
 
 Result<kubernetes::Preparation> prepared(const kubernetes::PlatformFile& platform,
                                          const servers::Surroundings& surroundings, const EditSources& edit) {
   const auto tools = CHAMBER_TRY(RenderTools::open(surroundings));
-  auto sources = kubernetes::render_platform(platform, tools->renderer());
-  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the platform was being rendered");
-  if (!sources) return std::unexpected(sources.error());
-  CHAMBER_CHECK(kubernetes::take_copies(*sources, tools->renderer()));
-  if (edit) edit(*sources);
-  kubernetes::Preparation preparation = CHAMBER_TRY(
-      kubernetes::prepare(*std::move(sources), platform.fill_in, known_components().recognisers, platform.hints));
-  put_before(tools->renderer().changes, preparation.changes);
-  put_before(tools->renderer().warnings, preparation.problems);
-  return preparation;
+  return prepared_by(tools->renderer(), platform, edit);
 }
 
 Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const servers::Surroundings& surroundings) {
-  const kubernetes::Preparation preparation = CHAMBER_TRY(prepared(platform, surroundings));
+  const auto tools = CHAMBER_TRY(RenderTools::open(surroundings));
+  const kubernetes::Preparation preparation = CHAMBER_TRY(prepared_by(tools->renderer(), platform, {}));
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
                     .remarks = preparation.problems,
@@ -95,7 +110,8 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
                     .kubernetes_zones = platform.fill_in.zones,
                     .built_in = platform.built_in,
                     .changes = preparation.changes,
-                    .errors = preparation.errors};
+                    .errors = preparation.errors,
+                    .monitoring = preparation.monitoring};
   kubernetes::Forecast forecast{known_components().recognisers};
   forecast.inventory.is_forecast = true;
   forecast.inventory.zones = team.kubernetes_zones;
@@ -113,7 +129,7 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
     }
   }
   try {
-    recognise_in(forecast, platform.hints, team);
+    recognise_in(forecast, platform.hints, tools->renderer(), team);
   } catch (const nlohmann::json::exception& problem) {
     give_up(fmt::format("a manifest is malformed: {}", problem.what()), team.file);
   }

@@ -23,6 +23,7 @@ const document::Shape<TeamPlatform>& team_shape() {
           .optional("kubernetes_zones", &T::kubernetes_zones, document::count<int>(), "")
           .optional("built_in", &T::built_in, document::texts(), "")
           .optional("path", &T::path, document::any_text(), "")
+          .optional("monitoring", &T::monitoring, document::any_text(), "")
           .optional("is_built_in", &T::is_built_in, document::flag(), "")
           .optional("changes", &T::changes, document::many(clue_shape()), "");
   return shape;

@@ -25,6 +25,9 @@ struct TeamPlatform {
   bool is_built_in = false;                // chamber installed it from its own manifests (built_in_operator.h)
   std::vector<Clue> errors = {};           // of a foreseen one: why it cannot start
   std::string path = {};                   // of the file, absolute
+  std::string monitoring = {};             // see Preparation::monitoring
+  // Of a foreseen one: for the text of a warning, a text that names the chart's value.
+  std::map<std::string, std::string> advice = {};
 };
 
 // In the folder of a cell with one, for who runs something in it later.
