@@ -63,7 +63,8 @@ std::string missing_series_note(const std::vector<AlertRuleTimeline>& rules) {
     named[kMostRulesNamed] = fmt::format("and more in {}", plural(named.size() - kMostRulesNamed, "rule"));
     named.resize(kMostRulesNamed + 1);
   }
-  return fmt::format("Your alert rules use series that never existed in this run: {}.", fmt::join(named, ", "));
+  return fmt::format("Some alert rules are not tested, because this never existed in the run: {}.",
+                     fmt::join(named, ", "));
 }
 
 std::string html::alert_rule_section(const std::vector<AlertRuleTimeline>& rules, const Timeline& timeline) {

@@ -1,6 +1,7 @@
 #include "harness/check/service/alerted.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -10,6 +11,7 @@
 #include "harness/check/exemptions.h"
 #include "harness/check/violations.h"
 #include "harness/check/windows.h"
+#include "harness/history/rule_note.h"
 
 namespace chamber {
 namespace {
@@ -44,6 +46,18 @@ std::vector<Alert> alerts_of(const History& history) {
     for (std::string& about : now) alerts.push_back({name, std::move(about), event.at, {}});
   }
   return alerts;
+}
+
+// Why each rule is not tested that needs what the cell lacks.
+std::map<std::string, std::string> untested_rules(const History& history) {
+  std::map<std::string, std::string> reasons;
+  for (const Event& event : history.events) {
+    const std::optional<AlertRuleNote> rule = AlertRuleNote::read(event);
+    if (!rule || rule->missing.empty()) continue;
+    reasons[rule->name] =
+        fmt::format("{} is not tested, because the cell lacks {}", rule->name, fmt::join(rule->missing, " and "));
+  }
+  return reasons;
 }
 
 // When they were last looked at.
@@ -111,11 +125,18 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
   Duration longest{};
   std::size_t wrong = 0;
   bool too_early = !seen;
+  auto untested = untested_rules(history);
+  std::erase_if(untested, [&](const auto& rule) { return !std::ranges::contains(options.by, rule.first); });
+  bool is_tested = true;
   for (const FaultRecord& fault : fault_records(history)) {
     if (fault.kind != options.fault || fault.disproof != nullptr) continue;
     ++result.operations;
     const Told told = told_of(fault, alerts, options);
     const std::string what = fmt::format("{} at {}", fault.what, history.when(fault.from));
+    if (!told.after && !untested.empty()) {
+      is_tested = false;
+      continue;
+    }
     if (!told.after || *told.after > options.within) {
       ++wrong;
       add_violation(result, ViolationClass::kOther, history, fault.from, fault.to);
@@ -142,6 +163,10 @@ CheckResult check_alerted(const History& history, const AlertedOptions& options)
     result.summary = fmt::format("there was no {}", options.fault);
     return result;
   }
+  if (wrong == 0 && !is_tested) {
+    result.summary = untested.begin()->second;
+    return result;
+  }
   if (wrong == 0 && too_early) {
     if (seen) result.undecided = Undecided::kTooShort;
     result.summary = "the alerts were not watched for long enough after the faults";
@@ -164,7 +189,9 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
     return result;
   }
   const std::vector<FaultRecord> faults = fault_records(history);
+  const auto untested = untested_rules(history);
   for (const Alert& alert : alerts_of(history)) {
+    if (!alert.to && untested.contains(alert.name)) continue;  // such as absent(x), which fires for good
     ++result.operations;
     const bool explained = std::ranges::any_of(expected, [&](const AlertedOptions& options) {
       return std::ranges::any_of(faults, [&](const FaultRecord& fault) {

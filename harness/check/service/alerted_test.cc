@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/history/rule_note.h"
+
 namespace chamber {
 namespace {
 
@@ -49,6 +51,20 @@ TEST_F(AlertedTest, NoneIsAFailure) {
   const CheckResult result = check_alerted(history_, kKilled);
   EXPECT_EQ(result.judgement, Judgement::kFail);
   EXPECT_THAT(result.evidence, ElementsAre(HasSubstr(": no alert")));
+}
+
+TEST_F(AlertedTest, ARuleOnWhatTheCellLacksIsNotTested) {
+  alert(3, "DiskGone", "vault-1");
+  for (const char* const name : {"VaultDown", "DiskGone"})
+    event(39, EventKind::kNote, std::string(kAlertRuleNote), AlertRuleNote{0, name, "", "", {"the label pod"}}.text());
+  history_.sort();
+  seen_until(40);
+  const CheckResult result = check_alerted(history_, kKilled);
+  EXPECT_EQ(result.judgement, Judgement::kInconclusive);
+  EXPECT_EQ(result.summary, "VaultDown is not tested, because the cell lacks the label pod");
+  EXPECT_EQ(no_other(), Judgement::kPass);
+  alert(41, "DiskGone", "");
+  EXPECT_EQ(no_other(), Judgement::kFail) << "an alert that clears had data";
 }
 
 TEST_F(AlertedTest, NoneIsAskedForAFaultThatWasNotDone) {

@@ -117,6 +117,7 @@ Result<json> HostedCell::open(const Message& message) {
   for (const json& found : request.value("found", json::array())) {
     options.found.push_back(CHAMBER_TRY(document::read_json(found_shape(), found)));
   }
+  options.monitoring = request.value("monitoring", "");
   has_team_platform_ = request.contains("found");
   CHAMBER_CHECK(use_services_of(options.stack));
   substrate_ = CHAMBER_TRY(driver_.open(message, resources_, options));

@@ -406,7 +406,12 @@ Misfit misfit_on(const TeamPlatform& platform, const language::Plan& written) {
   if (platform.is_built_in) return {why_not_when_operated(tested, plan)};
   if (Misfit misfit = misfit_of_subject(platform, tested, plan); platform.whole && !misfit.why.empty()) return misfit;
   if (std::string why = why_without_operator(tested, plan); platform.whole && !why.empty()) return {why, kOtherSetup};
-  const language::Plan requiring = without_accessories(plan, tested);
+  language::Plan requiring = without_accessories(plan, tested);
+  for (const Definition& monitor : definitions()) {
+    if (monitor.why_not_watching == nullptr || tested.empty() || plan.stack.nodes(monitor.spec.name) == 0) continue;
+    if (std::string why = monitor.why_not_watching(platform.monitoring, plan); !why.empty()) return {why, kOtherSetup};
+    std::erase_if(requiring.stack.components, [&](const auto& one) { return one.name == monitor.spec.name; });
+  }
   const language::Vocabulary& words = language::standard_vocabulary();
   for (const FoundComponent* const found : tested) {
     if (const auto lacking = language::unmet_capability(requiring, words, capabilities_of(*found)))
