@@ -11,6 +11,9 @@
 
 namespace chamber {
 
+// The answer repeats the detail of such a note, which is a sentence.
+inline constexpr std::string_view kRemarkNote = "remark";
+
 // Subjects of notes that are data for a check or a report. A name follows those that end in a space. The timeline shows
 // every other note; see CheckKind::note.
 inline constexpr std::string_view kAlertsSeen = "alerts were looked at until here";  // after the last look

@@ -88,17 +88,6 @@ TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
   EXPECT_EQ(answer_line(report, "No failover"), "");
 }
 
-TEST(Answer, SaysThatALimitIsOnlyWhatASettingAllows) {
-  const History history = test_slow_history();
-  const std::string source = "postgres.shutdown_budget: smartShutdownTimeout 180 s + failoverDelay 20 s";
-  Report report = judged_report(
-      history,
-      {check_outage(history, {.workload = "shop.orders", .at_most = std::chrono::seconds(200), .source = source})});
-  EXPECT_THAT(answer_of(report).headline, Not(HasSubstr("only what")));
-  report.record.platform = RunRecord::Platform{.file = "platform.yaml"};
-  EXPECT_THAT(answer_of(report).headline, HasSubstr("only what your smartShutdownTimeout allows"));
-}
-
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
 History appends_with(int lost, int doubled) {
   History history = test_slow_history();

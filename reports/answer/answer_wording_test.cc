@@ -30,6 +30,15 @@ class AnswerWording : public testing::Test {
   Report report_;
 };
 
+TEST_F(AnswerWording, ALimitIsOnlyWhatAPlatformsSettingAllows) {
+  const std::string source = "postgres.shutdown_budget: smartShutdownTimeout 180 s + failoverDelay 20 s";
+  EXPECT_THAT(first_screen({check_outage(
+                  history_, {.workload = "shop.orders", .at_most = std::chrono::seconds(200), .source = source})}),
+              Not(HasSubstr("only what")));
+  report_.record.platform = RunRecord::Platform{.file = "platform.yaml"};
+  EXPECT_THAT(answer_of(report_).headline, HasSubstr("only what your smartShutdownTimeout allows"));
+}
+
 TEST_F(AnswerWording, RequestsThatWereAllServedAreSlowAndNotDown) {
   for (Operation& one : history_.operations) {
     if (one.outcome == Outcome::kOk) continue;

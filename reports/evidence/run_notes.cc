@@ -76,6 +76,7 @@ std::vector<std::string> run_notes(const Report& report, Notes which) {
     if (const std::string because = workload.at_least_because(); !because.empty() && which != Notes::kActionable)
       notes.push_back(fmt::format("The downtime of {} is a lower bound, because {}.", workload.name, because));
   }
+  notes.append_range(report.remarks);
   if (std::string missing = missing_series_note(report.alert_rules); !missing.empty())
     notes.push_back(std::move(missing));
   if (!report.plan.tuning_note.empty()) notes.push_back(report.plan.tuning_note);

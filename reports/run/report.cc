@@ -9,6 +9,7 @@
 #include "harness/cell/found.h"
 #include "harness/document/special_file.h"
 #include "harness/history/memory_limit.h"
+#include "harness/history/notes.h"
 #include "harness/history/reader.h"
 #include "reports/answer/service_risks.h"
 #include "reports/evidence/command_timelines.h"
@@ -88,6 +89,10 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   report.commands = command_timelines(history, report.verdict, report.plan);
   report.faults = named_faults(history, report.plan);
   report.alert_rules = alert_rule_timelines(history);
+  for (const Event& event : history.events) {
+    if (event.subject == kRemarkNote && !std::ranges::contains(report.remarks, event.detail))
+      report.remarks.push_back(event.detail);
+  }
   report.resources = resource_report(history);
   report.errors = error_examples(history);
   add_outage_spans(history, folder, report);

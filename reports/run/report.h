@@ -36,6 +36,7 @@ struct Report {
   std::vector<NamedFault> faults = {};
   Changes changes = {};
   std::vector<AlertRuleTimeline> alert_rules = {};
+  std::vector<std::string> remarks = {};  // see kRemarkNote
 };
 
 // Names inside a run folder.

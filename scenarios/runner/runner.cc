@@ -1,5 +1,6 @@
 #include "scenarios/runner/runner.h"
 
+#include <fmt/ranges.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include "fixtures/platform/free_space_watch.h"
 #include "harness/base/eventually.h"
 #include "harness/cell/target_list.h"
+#include "harness/history/notes.h"
 #include "harness/history/reader.h"
 #include "harness/history/recorder.h"
 #include "harness/load/jitter.h"
@@ -156,10 +158,22 @@ class Run {
   }
 
  private:
+  void note_pod_names() {
+    std::vector<std::string> names;
+    for (const NodeSpec& node : request_.platform.substrate().nodes()) {
+      if (node.found && node.found->name != node.name && node.found->has_successors())
+        names.push_back(fmt::format("{} is the pod {}", node.name, node.found->name));
+    }
+    if (!names.empty())
+      recorder_->event(EventKind::kNote, kRemarkNote, fmt::format("Node {}.", fmt::join(names, ", ")));
+  }
+
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
     SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); },
-                        steps_ ? steps_->mark() : "");
+                        steps_ ? steps_->mark() : "",
+                        [this](const std::string& secret) { return steps_ && steps_->passed_to_pod(secret); });
+    note_pod_names();
     RoleWatch roles(request_.platform, *recorder_, plan_);
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
     AlertWatch alerts(request_.platform, *recorder_);

@@ -10,10 +10,24 @@
 #include "harness/load/jitter.h"
 
 namespace chamber {
+namespace {
 
-SecretWatch::SecretWatch(std::function<std::vector<pid_t>()> processes, std::string operators_mark)
+// What `kubectl exec` starts has its parent outside the container.
+bool descends_from_process_one(pid_t process) {
+  const ino_t container = namespace_of(process, "pid");
+  for (; container != 0 && namespace_of(process, "pid") == container; process = process_stat(process).parent) {
+    if (const std::vector<pid_t> ids = process_ids_inwards(process); !ids.empty() && ids.back() == 1) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+SecretWatch::SecretWatch(std::function<std::vector<pid_t>()> processes, std::string operators_mark,
+                         std::function<bool(const std::string&)> is_passed)
     : processes_(std::move(processes)),
       operators_mark_(std::move(operators_mark)),
+      is_passed_(std::move(is_passed)),
       thread_([this](const std::stop_token& stop) {
         load::Jitter jitter("secrets");
         do {
@@ -35,6 +49,7 @@ void SecretWatch::look() {
     }
     for (const auto& [text, where] : {std::pair(&arguments, "command line"), std::pair(&environment, "environment")}) {
       for (const std::string& secret : finder.find_in(*text)) {
+        if (is_passed_ && is_passed_(secret) && !descends_from_process_one(process)) continue;
         found_.insert(fmt::format("{} in the {} of {} {}", secret, where, process, program_name(process)));
       }
     }

@@ -9,13 +9,14 @@ namespace {
 
 class StepsOnKind : public KindCells {
  protected:
-  void expect_pass(const std::string& scenario, const std::string& on) {
+  void expect_pass(const std::string& scenario, const std::string& on, const std::vector<std::string>& says = {}) {
     fs::create_directories(root_ / "project/.chamber");
     environment_["CHAMBER_PROJECT"] = root_ / "project/.chamber";
     fs::permissions(write("project/status.sh", "#!/bin/sh\nvault status\n"), fs::perms(0755));
     const Ended run = chamber({"run", write("steps.yaml", "about: A test.\n" + scenario), "--on", on});
     if (starved(run)) CHAMBER_LACKS(run.out);
     EXPECT_EQ(run.code, 0) << run.err << run.out;
+    for (const std::string& text : says) EXPECT_THAT(run.out, testing::HasSubstr(text));
   }
 };
 
@@ -34,10 +35,11 @@ faults:
     do: run
     target: vault.all
     command: kubectl annotate pod $TARGET_PODS seen=yes; touch $STEP_DIR/seen; sh -c 'sleep 2; env' $VAULT_TOKEN
+  - {at: 1s, do: run, command: kubectl exec vault-0 -c vault -- sh -c 'sleep 3; true' $VAULT_TOKEN}
 duration: 6s
 checks: [{command: 'test -e $STEP_DIR/seen; kubectl get pod vault-0 -o jsonpath={.metadata.annotations.seen}', prints: yes, when: end}]
 )",
-              "kind");
+              "kind", {"`kubectl", "did not restart"});
 }
 
 TEST_F(StepsOnKind, ATeamsOwnVaultIsRestoredFromASnapshot) {

@@ -113,10 +113,15 @@ void ResourceMeter::find_users(Table& table) const {
 void ResourceMeter::add_cpu(Table& table, ResourceSample& sample) {
   const double tick_s = 1 / static_cast<double>(sysconf(_SC_CLK_TCK));
   std::map<std::string, double> used;
+  std::uint64_t newest = 0;
+  for (const auto& [id, process] : before_) newest = std::max(newest, process.stat.start_ticks);
   for (auto& [id, process] : table) {
-    const Tracked* earlier = tracked_before(id, process);
-    if (earlier != nullptr && earlier->user != process.user) earlier = nullptr;
-    const double start_s = earlier == nullptr ? 0 : earlier->cpu_s;
+    const Tracked* const earlier = tracked_before(id, process);
+    double start_s = earlier == nullptr ? 0 : earlier->cpu_s;
+    // What a process used before the last sample is no part of this one, whoever it was counted for.
+    if (earlier == nullptr && process.stat.start_ticks < newest)
+      start_s = tick_s * static_cast<double>(process.stat.cpu_ticks);
+    if (earlier != nullptr && is_node(process.user)) start_s = tick_s * static_cast<double>(earlier->stat.cpu_ticks);
     process.cpu_s = is_node(process.user) ? tick_s * static_cast<double>(process.stat.cpu_ticks)
                                           : own_cpu_seconds(id).value_or(start_s);
     used[process.user] += std::max(0.0, process.cpu_s - start_s);

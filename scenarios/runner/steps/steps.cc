@@ -271,6 +271,14 @@ Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::str
   CommandRun done = CHAMBER_TRY(run_in_node(substrate, node, std::move(process), options));
   if (command.live != nullptr) command.live->end_try();
   if (operator_.is_aborted()) return fail(ErrorKind::kInterrupted, "the command was aborted");
+  for (const auto& passed : operator_.programs().passed_secrets()) {
+    if (passed.caller != caller || recorder_ == nullptr) continue;
+    recorder_->event(
+        EventKind::kNote, kRemarkNote,
+        fmt::format("{} gave {} to `kubectl exec` on {}, so the pod's processes and the API's audit log see it. "
+                    "Pass it on standard input, with `exec -i`.",
+                    command.title, passed.secret, passed.pod));
+  }
   const std::lock_guard lock(mutex_);
   CHAMBER_CHECK(
       append_to_log(substrate.log_path(kOperatorNode, "steps"),
@@ -301,6 +309,7 @@ Result<CommandRun> Steps::run_noted(PlannedCommand command, StepNote note, const
                    text == name ? "" : ": " + text));
   LiveOutput live([&](const std::string& line) { tell("| " + line); });
   command.live = &live;
+  command.title = "The step " + document::quote(name);
   const std::stop_callback on_stop(request_.stop, [&] {
     if (note.is_undo) tell(fmt::format("waiting up to {} for {}", human(command.timeout), name));
   });
@@ -332,6 +341,11 @@ std::unique_ptr<Fault> Steps::make_step(std::size_t index, const std::vector<std
   const language::FaultEntry& entry = request_.plan.faults[index];
   if (on.empty()) on = {kOperatorNode};
   const std::string last = on.back();
+  for (const std::string& node : targets) {
+    std::string life = life_of(node);
+    const std::lock_guard lock(mutex_);
+    lives_.try_emplace(node, std::move(life));
+  }
   logins_.before(index);
   claims_->before_command(index);
   const auto command = [&](const char* key) -> FaultCommand {
@@ -419,8 +433,39 @@ void Steps::remove(std::size_t index, Instant start, const std::vector<std::stri
   }
 }
 
+bool Steps::passed_to_pod(const std::string& secret) const {
+  return std::ranges::contains(operator_.programs().passed_secrets(), secret, &MachinePrograms::PassedSecret::secret);
+}
+
+std::string Steps::life_of(const std::string& node) const {
+  Pods* const pods = request_.platform.substrate().pods();
+  if (pods == nullptr) return "";
+  std::string life = pods->uid(node).value_or("");
+  const auto containers = pods->containers(node);
+  if (life.empty() || !containers) return "";
+  for (const ContainerStatus& container : *containers) life += fmt::format(" {}", container.restarts.count);
+  return life;
+}
+
+// `kubectl rollout restart` succeeds for a StatefulSet with OnDelete, and restarts nothing.
+void Steps::note_restarts() {
+  std::vector<std::string> restarted;
+  std::vector<std::string> others;
+  for (const auto& [node, before] : lives_) {
+    const std::string after = life_of(node);
+    if (!before.empty() && !after.empty()) (before == after ? others : restarted).push_back(node);
+  }
+  std::vector<std::string> parts;
+  if (!restarted.empty()) parts.push_back(fmt::format("{} restarted", fmt::join(restarted, ", ")));
+  if (!others.empty()) parts.push_back(fmt::format("{} did not restart", fmt::join(others, ", ")));
+  if (!parts.empty())
+    recorder_->event(EventKind::kNote, kRemarkNote,
+                     fmt::format("Of the steps' targets, {}.", fmt::join(parts, ", and ")));
+}
+
 Result<void> Steps::finish() {
   if (request_.stop.stop_requested()) return {};
+  note_restarts();
   claims_->verify_rollbacks();
   if (const std::string refusal = operator_.programs().take_refusal({}); !refusal.empty())
     recorder_->event(EventKind::kNote, kFalseClaim,

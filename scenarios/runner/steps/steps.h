@@ -31,6 +31,7 @@ struct PlannedCommand {
   std::function<bool(const CommandRun&)> is_good = nullptr;
   bool may_leave_processes = true;  // in the background, until the run ends
   LiveOutput* live = nullptr;
+  std::string title = "A command";
 };
 
 // Any thread, unless a function says otherwise.
@@ -66,6 +67,8 @@ class Steps {
   }
   [[nodiscard]] auto remembered_nodes() const { return operator_.remembered_nodes(); }
   [[nodiscard]] const std::string& mark() const { return operator_.mark(); }
+  // Whether a command has given the secret with this name to `kubectl exec`.
+  [[nodiscard]] bool passed_to_pod(const std::string& secret) const;
 
   // The nodes of `on` now, or the operator's.
   [[nodiscard]] Result<std::vector<std::string>> nodes_of(const document::Parameters& keys, const std::string& name);
@@ -86,6 +89,9 @@ class Steps {
   // run(), with `note` completed and recorded.
   Result<CommandRun> run_noted(PlannedCommand command, StepNote note, const std::stop_token& stop);
   [[nodiscard]] std::vector<std::string> stopped_among(std::vector<std::string> nodes) const;
+  // Changes when the node's pod or one of its containers is replaced. Empty if that is not known.
+  [[nodiscard]] std::string life_of(const std::string& node) const;
+  void note_restarts();
   void remove(std::size_t index, Instant start, const std::vector<std::string>& nodes);
 
   const RunRequest& request_;
@@ -96,6 +102,7 @@ class Steps {
   mutable std::mutex mutex_;  // for what follows, and the log
   std::vector<StepNote> notes_;
   std::set<std::string> removed_;
+  std::map<std::string, std::string> lives_;  // of each target, before the first step that has it
   std::vector<std::jthread> background_readers_;
 };
 
