@@ -22,16 +22,17 @@ void Probes::start() {
 }
 
 void Probes::run(const std::stop_token& stop) {
-  constexpr unsigned kTicks = 4;  // in one interval
+  const auto ticks = std::max<std::int64_t>(4, options_.every / std::chrono::milliseconds(250));  // in one interval
   std::list<std::future<void>> under_way;
   std::uint32_t number = 0;
   Instant last_start;
   Jitter jitter(workload_.name());
-  for (unsigned tick = 0; sleep_until(now() + jitter.around(options_.every / kTicks), stop); ++tick) {
+  for (std::int64_t tick = 0; sleep_until(now() + jitter.around(options_.every / ticks), stop); ++tick) {
     under_way.remove_if([](const auto& one) { return one.wait_for(Duration::zero()) == std::future_status::ready; });
     // It takes several probes to show an outage, so the next one comes early after a refusal or during a long wait.
-    const bool is_suspect = under_way.empty() ? has_failed_.load() : now() - last_start >= std::chrono::seconds(1);
-    const bool is_due = tick % kTicks == 0 || is_suspect;
+    const bool is_suspect =
+        under_way.empty() ? served_in_a_row_ < kEarlyAfterRefusal : now() - last_start >= std::chrono::seconds(1);
+    const bool is_due = tick % ticks == 0 || is_suspect;
     if (!is_due || under_way.size() >= options_.most_open) continue;
     // Probes that hang are spread over their timeout, so that the limit leaves no long time without one.
     if (!under_way.empty() && now() - last_start < options_.timeout / static_cast<int>(options_.most_open)) continue;
@@ -73,7 +74,7 @@ void Probes::probe(std::unique_ptr<Client> client, const Invocation& request) {
   }
   const Instant end = recorder_->end(ticket, completion);
   if (!was_served) last_failure_ = end;
-  has_failed_ = !was_served;
+  served_in_a_row_ = was_served ? served_in_a_row_ + 1 : 0;
   --open_;
 }
 

@@ -12,7 +12,7 @@
 namespace chamber::load {
 
 struct ProbeOptions {
-  Duration every = {};  // a quarter of it after a refusal, to find the end of the outage; zero: no probes
+  Duration every = {};  // zero: no probes. After a refusal it is a quarter of this, and at most 250 ms
   Duration timeout = std::chrono::seconds(5);
   // Of each HTTP request, once connected. It must not exceed the load's timeout: a Vault standby takes over only when
   // its forwarded requests have ended, so a probe that waits longer would lengthen the outage.
@@ -40,9 +40,12 @@ class Probes {
   // The end of the latest probe that failed; the zero instant without one.
   [[nodiscard]] Instant last_failure() const { return last_failure_; }
   // Whether the latest probe failed, or several are waiting for an answer.
-  [[nodiscard]] bool are_failing() const { return has_failed_ || open_ > 1; }
+  [[nodiscard]] bool are_failing() const { return served_in_a_row_ == 0 || open_ > 1; }
 
  private:
+  // So many probes come early, to find the next refusal of a partial outage at any rate of the load.
+  static constexpr std::uint64_t kEarlyAfterRefusal = 16;
+
   void run(const std::stop_token& stop);
   void probe(std::unique_ptr<Client> client, const Invocation& request);
 
@@ -52,7 +55,7 @@ class Probes {
   ProcessNumbers& numbers_;
   std::atomic<std::uint64_t> key_ = 0;
   std::atomic<Instant> last_failure_ = Instant{};
-  std::atomic<bool> has_failed_ = false;
+  std::atomic<std::uint64_t> served_in_a_row_ = kEarlyAfterRefusal;
   std::atomic<std::size_t> open_ = 0;
   std::jthread thread_;
 };

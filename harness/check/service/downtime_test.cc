@@ -202,15 +202,17 @@ Load troubled(Random& random, bool only_refuse = false) {
   return load;
 }
 
-// Two a second, and four times as many after a refusal.
-Load& with_probes(Load& load, const std::function<bool(double)>& is_refused) {
+// Paced as load::Probes does it.
+Load& with_probes(Load& load, const std::function<bool(double)>& is_refused, double every = 0.5) {
+  int served = 16;
   for (double at = 0.01; at < 40;) {
     Operation& probe = load.history.probes.emplace_back(load.history.operations.front());
     probe.function = Function::kConnect;
     probe.intended = probe.start = Load::at(at);
     probe.end = probe.start + Load::span(Load::kFast);
     probe.outcome = is_refused(at) ? Outcome::kFail : Outcome::kOk;
-    at += probe.outcome == Outcome::kOk ? 0.5 : 0.125;
+    served = probe.outcome == Outcome::kOk ? served + 1 : 0;
+    at += served < 16 ? std::min(every / 4, 0.25) : every;
   }
   return load;
 }
@@ -218,13 +220,14 @@ Load& with_probes(Load& load, const std::function<bool(double)>& is_refused) {
 TEST(Downtime, SomeRefusedConnectionsCountForAllTheirTime) {
   for (const std::uint64_t seed : test_seeds()) {
     Random random(seed);
-    for (const double share : {0.5, 0.34}) {
+    for (const auto& [share, rate] : {std::pair(0.5, 20), {0.34, 20}, {0.5, 2}, {0.34, 5}}) {
       int whole = 0;
       for (int round = 0; round < 100; ++round) {
-        Load load = Load(20).refuse(5, 10);
-        with_probes(load, [&](double at) { return at >= 5 && at < 31 && (at < 10 || random.chance(share)); });
+        Load load = Load(rate).refuse(5, 10);
+        with_probes(
+            load, [&](double at) { return at >= 5 && at < 31 && (at < 10 || random.chance(share)); }, 10.0 / rate);
         whole += longest(load) > 21 ? 1 : 0;
-        ASSERT_LT(longest(load), 26.2) << seed;
+        ASSERT_LT(longest(load), 26.1 + 2.0 / rate) << seed;
       }
       EXPECT_GE(whole, 85) << seed;  // the rest have 5 s without a refusal, by chance
     }
