@@ -40,12 +40,16 @@ Result<Stack> stack_of_cell(const RunOptions& options) {
   return stack_from_json(answer.at("stack"));
 }
 
-// The --on that made the cell.
-Result<std::string> substrate_of_cell(const RunOptions& options) {
+// Sets the --on that made the cell, and returns the --set that changed its charts.
+Result<std::string> take_substrate_of_cell(RunOptions& options) {
   const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
   const std::optional<TeamPlatform> platform = CHAMBER_TRY(platform_in(cell));
-  if (platform && !platform->is_built_in) return fs::proximate(platform->path).string();
-  return fs::exists(cell / kind::kKubeconfig) ? kKind : kLocal;
+  options.on = fs::exists(cell / kind::kKubeconfig) ? kKind : kLocal;
+  if (!platform || platform->is_built_in) return "";
+  options.on = fs::proximate(platform->path).string();
+  std::string values;
+  for (const std::string& value : platform->chart_values) values += set_arguments({"values." + value});
+  return values;
 }
 
 Result<std::vector<std::string>> timing_overrides(const RunOptions& options, const language::Plan& plan) {
@@ -127,11 +131,8 @@ int run_command(const RunOptions& given) {
   if (!options.until.empty() && !options.in.empty()) {
     return report_error(Error(ErrorKind::kInput, "--until is for a cell of its own; leave out --in"));
   }
-  if (!options.in.empty()) {
-    const auto on = substrate_of_cell(options);
-    if (!on) return report_error(on.error());
-    options.on = *on;
-  }
+  const Result<std::string> cell_values = options.in.empty() ? "" : take_substrate_of_cell(options);
+  if (!cell_values) return report_error(cell_values.error());
   const auto environment =
       matrix::choose_environment(options.common.environment, options.on, language::standard_vocabulary());
   if (!environment) return report_error(environment.error());
@@ -143,7 +144,7 @@ int run_command(const RunOptions& given) {
   if (plan->stretch) progress.line(language::stretch_note(*plan));
   const PlanRun run{.common = options.common,
                     .plan = *plan,
-                    .command = command_line(options, *environment, *plan),
+                    .command = command_line(options, *environment, *plan) + *cell_values,
                     .out = options.out,
                     .capture = options.capture,
                     .until = options.until,

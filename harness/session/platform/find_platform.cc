@@ -132,7 +132,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
                     .built_in = platform.built_in,
                     .changes = preparation.changes,
                     .path = fs::absolute(platform.file).string(),
-                    .monitoring = preparation.monitoring};
+                    .monitoring = preparation.monitoring,
+                    .chart_values = platform.rendering.values};
   const PodServices services = pod_services(stack);
   const Deadline deadline = Deadline::in(kRollout);
   std::optional<Deadline> for_jobs;

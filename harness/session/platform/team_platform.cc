@@ -24,6 +24,7 @@ const document::Shape<TeamPlatform>& team_shape() {
           .optional("built_in", &T::built_in, document::texts(), "")
           .optional("path", &T::path, document::any_text(), "")
           .optional("monitoring", &T::monitoring, document::any_text(), "")
+          .optional("chart_values", &T::chart_values, document::texts(), "")
           .optional("is_built_in", &T::is_built_in, document::flag(), "")
           .optional("changes", &T::changes, document::many(clue_shape()), "");
   return shape;

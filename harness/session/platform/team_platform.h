@@ -18,14 +18,15 @@ struct TeamPlatform {
   std::vector<Clue> remarks;
   std::int64_t kubernetes_nodes = kubernetes::PlatformFile().kubernetes_nodes;
   int kubernetes_zones = 0;
-  std::vector<std::string> built_in = {};  // `test_built_in` of the platform file
-  bool whole = true;                       // false: only foreseen, and more components or nodes may come
-  std::vector<Clue> changes = {};          // how the test cluster differs from what the team deploys
-  bool is_attached = false;                // it already runs in a cluster of the team, where nothing is built in
-  bool is_built_in = false;                // chamber installed it from its own manifests (built_in_operator.h)
-  std::vector<Clue> errors = {};           // of a foreseen one: why it cannot start
-  std::string path = {};                   // of the file, absolute
-  std::string monitoring = {};             // see Preparation::monitoring
+  std::vector<std::string> built_in = {};      // `test_built_in` of the platform file
+  bool whole = true;                           // false: only foreseen, and more components or nodes may come
+  std::vector<Clue> changes = {};              // how the test cluster differs from what the team deploys
+  bool is_attached = false;                    // it already runs in a cluster of the team, where nothing is built in
+  bool is_built_in = false;                    // chamber installed it from its own manifests (built_in_operator.h)
+  std::vector<Clue> errors = {};               // of a foreseen one: why it cannot start
+  std::string path = {};                       // of the file, absolute
+  std::string monitoring = {};                 // see Preparation::monitoring
+  std::vector<std::string> chart_values = {};  // see Plan
   // Of a foreseen one: for the text of a warning, a text that names the chart's value.
   std::map<std::string, std::string> advice = {};
 };
