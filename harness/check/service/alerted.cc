@@ -60,6 +60,14 @@ std::map<std::string, std::string> untested_rules(const History& history) {
   return reasons;
 }
 
+// A rule such as absent(x) fires for good if the cell lacks x.
+std::vector<Alert> tested_alerts(const History& history) {
+  std::vector<Alert> alerts = alerts_of(history);
+  const auto untested = untested_rules(history);
+  std::erase_if(alerts, [&](const Alert& alert) { return !alert.to && untested.contains(alert.name); });
+  return alerts;
+}
+
 // When they were last looked at.
 std::optional<Instant> last_look(const History& history) {
   std::optional<Instant> last;
@@ -120,7 +128,7 @@ Told told_of(const FaultRecord& fault, const std::vector<Alert>& alerts, const A
 CheckResult check_alerted(const History& history, const AlertedOptions& options) {
   CheckResult result;
   result.check = fmt::format("alerted {}", options.fault);
-  const std::vector<Alert> alerts = alerts_of(history);
+  const std::vector<Alert> alerts = tested_alerts(history);
   const std::optional<Instant> seen = last_look(history);
   Duration longest{};
   std::size_t wrong = 0;
@@ -189,9 +197,7 @@ CheckResult check_no_other_alert(const History& history, const std::vector<Alert
     return result;
   }
   const std::vector<FaultRecord> faults = fault_records(history);
-  const auto untested = untested_rules(history);
-  for (const Alert& alert : alerts_of(history)) {
-    if (!alert.to && untested.contains(alert.name)) continue;  // such as absent(x), which fires for good
+  for (const Alert& alert : tested_alerts(history)) {
     ++result.operations;
     const bool explained = std::ranges::any_of(expected, [&](const AlertedOptions& options) {
       return std::ranges::any_of(faults, [&](const FaultRecord& fault) {
