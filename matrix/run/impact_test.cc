@@ -13,10 +13,11 @@ class ImpactOfRun : public testing::Test {
  protected:
   void SetUp() override {
     result_.run.faults.resize(2, {"kill postgres.primary", "", ""});
-    result_.run.platform.emplace().remarks = {{"replication is asynchronous", "db.yaml:4", "postgres data loss"},
-                                              {"postgres has one node", "db.yaml:4", "postgres downtime"},
-                                              {"vault has one node", "vault.yaml:9", "vault downtime"},
-                                              {"postgres has secrets in variables", "db.yaml:4"}};
+    result_.run.platform.emplace(RunRecord::Platform{.file = ""}).remarks = {
+        {"replication is asynchronous", "db.yaml:4", "postgres data loss"},
+        {"postgres has one node", "db.yaml:4", "postgres downtime"},
+        {"vault has one node", "vault.yaml:9", "vault downtime"},
+        {"postgres has secrets in variables", "db.yaml:4"}};
     WorkloadTimeline& postgres = result_.observed.workloads.emplace_back();
     postgres.name = "postgres.append";
     postgres.ok = 91;

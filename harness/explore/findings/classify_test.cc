@@ -12,7 +12,7 @@ class ExploreClassifier : public testing::Test {
  protected:
   void SetUp() override {
     report_.record.cleanup = {true, {}};
-    report_.record.secrets.emplace();
+    report_.record.secrets = RunRecord::SecretSearch{};
     report_.record.engines = {{"postgres", "postgresql+patroni", "15.18 + 3.1.2", "", {}}};
   }
 
