@@ -1,1 +1,1 @@
-chamber_folder(chamber_load HOT LINKS chamber_history chamber_net chamber_check)
+chamber_folder(chamber_load HOT LINKS chamber_history chamber_net chamber_check TEST_LINKS chamber_process)
