@@ -1,6 +1,7 @@
 // Cells on real Kubernetes, through the program: what it leaves behind, however it ends.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <netinet/in.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -37,6 +38,23 @@ TEST_F(KindCells, AScenarioRunsUnchangedAndLeavesNothing) {
   EXPECT_TRUE(nothing_more_than(before_));
   EXPECT_THAT(text_of(only_folder() / "run.json"), HasSubstr("\"kind\""));
   expect_tidy(only_folder());
+}
+
+TEST_F(KindCells, PortsThatAreTakenBeforeDockerBindsThemDoNoHarm) {
+  // Docker gives them out in order, and does not know what other programs have.
+  output_of({"docker", "run", "--detach", "--name=chamber-test-port", "--publish=127.0.0.1::80", "--entrypoint=sleep",
+             images_.node_image, "60"});
+  const std::string last = output_of({"docker", "port", "chamber-test-port", "80"});
+  output_of({"docker", "rm", "--force", "--volumes", "chamber-test-port"});
+  std::vector<Fd> taken;
+  for (int port = std::stoi(last.substr(last.rfind(':') + 1)) + 1; taken.size() < 25; ++port) {
+    const sockaddr_in address{AF_INET, htons(static_cast<std::uint16_t>(port)), {htonl(INADDR_LOOPBACK)}, {}};
+    Fd one(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    if (bind(one.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 && listen(one.get(), 1) == 0)
+      taken.push_back(std::move(one));
+  }
+  const Ended run = chamber({"run", "vault-step-down", "--on", "kind", "--until", "bootstrap"});
+  EXPECT_EQ(run.code, 0) << run.err << run.out;
 }
 
 TEST_F(KindCells, ADelayHoldsUpRequestsToAServiceAndTheirAnswers) {
