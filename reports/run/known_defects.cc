@@ -76,7 +76,12 @@ DefectFinding finding_of(const KnownDefect& defect, const Report& report) {
                    fmt::format("The run records no version of {}, so a known defect does not apply", defect.server));
   }
   if (is_reproduced(defect, report)) {
-    return finding(DefectOutcome::kReproduced, "A check of a known defect failed on " + ran);
+    DefectFinding found = finding(DefectOutcome::kReproduced, "A check of a known defect failed on " + ran);
+    for (const CheckResult& result : report.verdict.results) {
+      if (result.judgement == Judgement::kFail && !is_explained(report, result))
+        found.text += fmt::format(" It does not explain that \"{}\" failed.", result.check);
+    }
+    return found;
   }
   if (defect.affected && std::ranges::any_of(report.verdict.results, &CheckResult::failed_before_fault)) {
     return finding(DefectOutcome::kNotReproduced, "A known defect does not explain a failure before its fault");

@@ -125,6 +125,13 @@ TEST_F(KnownDefects, AMatrixThatAcceptsThemShowsThemAsNeitherPassedNorFailed) {
                     HasSubstr("no_lost_acks vault.register: 3 are gone"), Not(HasSubstr("<failure"))));
 }
 
+TEST_F(KnownDefects, NameTheFailureThatTheyDoNotExplain) {
+  declare("vault", ">=1.21", {"no_lost_acks vault.register"});
+  add_check("no_lost_acks vault.register", Judgement::kFail);
+  add_check("no server crashed", Judgement::kFail);
+  EXPECT_THAT(defect_findings(report_).at(0).text, testing::EndsWith("not explain that \"no server crashed\" failed."));
+}
+
 TEST_F(KnownDefects, DoNotCoverAnyOtherFailure) {
   declare("vault", ">=1.21", {"no_lost_acks vault.register"});
   add_check("no_lost_acks vault.register", Judgement::kFail);

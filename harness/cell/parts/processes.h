@@ -48,6 +48,7 @@ struct Restarts {
   int count = 0;
   Duration previous_run{};  // how long it ran before its latest exit
   Duration current_run{};
+  Duration shutdown_limit{};  // if that exit had the code 0: the longest time for which it may have been shutting down
 };
 
 struct ExecResult {

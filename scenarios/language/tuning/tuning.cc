@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "scenarios/language/invariant.h"
 #include "scenarios/language/times/limit_scope.h"
 
 namespace chamber::language {
@@ -54,6 +55,11 @@ std::string setup_text(const ResolvedStack& stack, const Vocabulary& vocabulary)
     const ComponentSpec* const spec = vocabulary.component(component.name);
     if (spec == nullptr) continue;
     if (spec->mode != nullptr) modes.push_back(spec->mode(component));
+    if (const auto& choice = spec->operator_choice;
+        choice && text_of(component.settings, choice->setting) == choice->value) {
+      own.push_back(fmt::format("{} has those of {}", component.name, choice->value));
+      continue;
+    }
     if (!spec->timing) continue;
     Parameters tuned = defaults_of(spec->settings);
     if (*stack.tuning == kUpstream && vocabulary.upstream_settings) {

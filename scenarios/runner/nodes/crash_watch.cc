@@ -117,7 +117,9 @@ class CrashWatch final : public Observer {
       const Duration uncertainty = std::chrono::seconds(back_off) + kRestartUncertainty;
       const Instant started = std::min(now(), now() - restarts.current_run + std::chrono::seconds(1));
       if (started - uncertainty < began_) continue;
-      record({node, fmt::format("the container {} exited and was restarted", restarts.name), true, uncertainty},
+      // The fault that made it shut down may have ended long before a clean exit.
+      const Duration since_cause = uncertainty + std::min(restarts.shutdown_limit, restarts.previous_run);
+      record({node, fmt::format("the container {} exited and was restarted", restarts.name), true, since_cause},
              started);
     }
   }
