@@ -115,15 +115,15 @@ def shares(name: str, count: int) -> Iterator[tuple[str, Share]]:
 
 def landing_parts() -> Iterator[Part]:
     yield Part("unit", "unit tests", WITH_BUILD, (Ctest("unit", 1700, without=f"{NEED_ROOT}|{ASSERT_SPEED}"),))
-    yield Part("checks", "released promises, the manual's examples, mutants, the CI scripts, and fast lint", WITH_BUILD, (
-        Command(f"ci/released/check {CHAMBER}"),
+    yield Part("checks", "the manual's examples, mutants, the CI scripts, and fast lint", WITH_BUILD, (
         Command(f"ci/docs-test {CHAMBER}"),
         Ctest("scenario", 1, only=MUTANTS),
         Command("python3 -m unittest discover -s ci -p '*_test.py'", files=r"^ci/(?!staging/).*_test\.py$"),
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
         Command("python3 -m ci.suite.membership")))
-    yield Part("smoke", "the quickest tests with real servers, and one scenario healthy and broken", WITH_SERVERS, (
+    yield Part("smoke", "released promises, the quickest tests with servers, and one scenario healthy and broken", WITH_SERVERS, (
+        Command(f"ci/released/check {CHAMBER}"),  # a search resumes only where its servers are
         Ctest("itest", len(SMOKE_TESTS), only=SMOKE),
         Scenario("failover/vault-leader-killed"),
         Scenario("failover/vault-leader-killed", system="broken")))
