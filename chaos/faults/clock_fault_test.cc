@@ -47,7 +47,8 @@ TEST_F(ClockFaultTest, IsNotProvenWhereTheServerSaysTheRightTime) {
   hidden = true;
   const auto fault = skewed(hours(2));
   ASSERT_TRUE(fault->apply());
-  EXPECT_THAT(fault->prove({}).error().message(), HasSubstr("its time is 0 s off, and not 7200 s"));
+  // It tells whole seconds, and the next one may begin before its answer is compared.
+  EXPECT_THAT(fault->prove({}).error().message(), testing::ContainsRegex("its time is (0|-1) s off, and not 7200 s"));
 }
 
 TEST(ClockSkew, GrowsEvenlyUntilItIsThere) {
