@@ -78,7 +78,6 @@ metadata:
   namespace: vault
   labels: {app.kubernetes.io/name: vault, app.kubernetes.io/instance: vault, vault-active: "true"}
 spec:
-  publishNotReadyAddresses: true
   selector: {app.kubernetes.io/name: vault, app.kubernetes.io/instance: vault, component: server, vault-active: "true"}
   ports: [{name: https, port: 8200}, {name: https-internal, port: 8201}]
 ---
