@@ -26,6 +26,7 @@ spec:
         - name: server
           image: hashicorp/vault:1.21
           command: [vault, server, -config=/config/server.hcl]
+          livenessProbe: {httpGet: {path: /v1/sys/health, port: 8200}}
           volumeMounts: [{name: config, mountPath: /config}, {name: audit, mountPath: /audit}]
   volumeClaimTemplates: [{metadata: {name: audit}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
 ---
