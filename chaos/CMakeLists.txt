@@ -1,1 +1,1 @@
-chamber_folder(chamber_chaos LINKS chamber_platform chamber_cell chamber_history)
+chamber_folder(chamber_chaos COLD LINKS chamber_platform chamber_cell chamber_history)

@@ -1,4 +1,4 @@
-chamber_folder(chamber_reports LINKS chamber_check chamber_document chamber_logs chamber_matrix chamber_servers TEST_LINKS chamber_process)
+chamber_folder(chamber_reports COLD LINKS chamber_check chamber_document chamber_logs chamber_matrix chamber_servers TEST_LINKS chamber_process)
 
 # The page's script and style travel inside the program.
 file(GLOB assets CONFIGURE_DEPENDS assets/*)

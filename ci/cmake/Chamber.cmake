@@ -80,6 +80,10 @@ function(chamber_static_program target)
   target_link_options(${target} PRIVATE -static ${plain})
 endfunction()
 
+add_library(chamber_instances STATIC ci/cmake/instances.cc)
+target_link_libraries(chamber_instances PRIVATE chamber_options)
+target_compile_options(chamber_instances PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)  # GCC bug 105562
+
 add_library(chamber_fast_tuning OBJECT ci/cmake/fast_tuning.cc)
 target_link_libraries(chamber_fast_tuning PRIVATE chamber_options)
 
@@ -143,15 +147,15 @@ function(_chamber_library name library kind)
   _chamber_sources(${library} ${most} ${arg_SOURCES})
 endfunction()
 
-# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [UNIT LIBRARY] [HOT] [IN_CELL] [HEAVY_TESTS]) for
+# chamber_folder(NAME LINKS PUBLIC_DEPS... [TEST_LINKS DEPS...] [KNOWS COMPONENTS...] [UNIT LIBRARY] [HOT|COLD] [IN_CELL] [HEAVY_TESTS]) for
 # the folder whose CMakeLists.txt calls it. Subfolders belong to it, unless they have a CMakeLists.txt or a main.cc.
 # KNOWS lists the components that a component names without linking them. Only ci/component_names.py reads it.
 # UNIT is for small folders: those that name the same one are compiled together, as that library and its program of unit tests.
 # ci/layers.py still holds each of them to its own LINKS.
-# HOT and HEAVY_TESTS choose the optimisation (Units.cmake).
+# HOT, COLD and HEAVY_TESTS choose the optimisation (Units.cmake).
 # With IN_CELL the x_itest.cc run inside process 1 of a cell (fixtures/substrates/local/in_cell.h).
 function(chamber_folder name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;IN_CELL;HEAVY_TESTS" "UNIT" "LINKS;TEST_LINKS;KNOWS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;COLD;IN_CELL;HEAVY_TESTS" "UNIT" "LINKS;TEST_LINKS;KNOWS")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cc)
   file(GLOB own_targets */CMakeLists.txt */main.cc)
   foreach(marker IN LISTS own_targets)
@@ -176,6 +180,8 @@ function(chamber_folder name)
   if(arg_HOT)
     set(kind hot)
     set_property(GLOBAL APPEND PROPERTY chamber_hot_objects $<TARGET_OBJECTS:${library}>)
+  elseif(arg_COLD)
+    set(kind cold)
   endif()
   set(test_options)
   if(arg_HEAVY_TESTS)

@@ -31,6 +31,7 @@ endfunction()
 # a release build.
 #   hot         -O2, for code that runs for every packet, disk call or recorded operation
 #   library     -Og, which compiles in half the time; -O2 with CHAMBER_OPTIMIZED
+#   cold        -O0, for code that no request passes through; the same as library with CHAMBER_OPTIMIZED
 #   test        -O0
 #   heavy_test  -Og, for tests that compute for longer than they compile
 # With a sanitizer, the kinds heavy_hot, heavy_library and heavy_test get -O1: their tests would take too long without.
@@ -40,13 +41,17 @@ function(_chamber_compile_as target kind)
   elseif(kind MATCHES "^heavy_")
     target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
   endif()
+  if(kind STREQUAL "cold" AND CHAMBER_OPTIMIZED)
+    set(kind library)
+  endif()
   set(headers <algorithm> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
     <functional> <map> <memory> <mutex> <optional> <set> <span> <sstream> <stop_token> <string> <thread> <variant> <vector>
-    <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <expected>)
+    <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp> <expected> <ci/cmake/instances.h>)
+  target_link_libraries(${target} PRIVATE chamber_instances)
   if(kind MATCHES "test$")
     list(APPEND headers <gmock/gmock.h>)
   endif()
-  if(kind STREQUAL "test")
+  if(kind MATCHES "^(cold|test)$")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
   elseif(NOT kind MATCHES "hot$")
     if(kind STREQUAL "heavy_test" OR NOT CHAMBER_OPTIMIZED)
@@ -54,7 +59,7 @@ function(_chamber_compile_as target kind)
     endif()
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)  # GCC bug 105562
   endif()
-  if(CHAMBER_HARDENED AND NOT kind MATCHES "test$")  # it needs optimisation
+  if(CHAMBER_HARDENED AND NOT kind MATCHES "(cold|test)$")  # it needs optimisation
     target_compile_options(${target} PRIVATE "$<$<CONFIG:Release>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=3>")
   endif()
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>

@@ -1,4 +1,4 @@
-chamber_folder(chamber_cli LINKS chamber_explore chamber_matrix_job chamber_mutants chamber_fault_agent)
+chamber_folder(chamber_cli COLD LINKS chamber_explore chamber_matrix_job chamber_mutants chamber_fault_agent)
 find_package(CLI11 REQUIRED)
 target_link_libraries(chamber_cli PRIVATE CLI11::CLI11)
 # The linker keeps the first copy of a template that it sees, so the objects that were compiled with -O2 go first.

@@ -1,1 +1,1 @@
-chamber_folder(chamber_explore LINKS chamber_session)
+chamber_folder(chamber_explore COLD LINKS chamber_session)

@@ -1,1 +1,1 @@
-chamber_folder(chamber_session LINKS chamber_runner chamber_reports chamber_results chamber_kind chamber_local chamber_attach)
+chamber_folder(chamber_session COLD LINKS chamber_runner chamber_reports chamber_results chamber_kind chamber_local chamber_attach)

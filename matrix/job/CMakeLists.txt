@@ -1,1 +1,1 @@
-chamber_folder(chamber_matrix_job LINKS chamber_matrix chamber_kubernetes)
+chamber_folder(chamber_matrix_job COLD LINKS chamber_matrix chamber_kubernetes)

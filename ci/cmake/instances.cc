@@ -1,0 +1,2 @@
+#define CHAMBER_INSTANCE template class
+#include "ci/cmake/instances.h"
