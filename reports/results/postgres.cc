@@ -11,9 +11,11 @@
 namespace chamber::results {
 namespace {
 
+using PostgresRow = decltype(pqxx::result().front());  // libpqxx 8 changed its name
+
 class PostgresCursor final : public Cursor {
  public:
-  explicit PostgresCursor(const pqxx::row& row) : row_(row) {}
+  explicit PostgresCursor(const PostgresRow& row) : row_(row) {}
 
   int columns() const override { return static_cast<int>(row_.size()); }
   std::optional<std::string_view> text(int column) const override {
@@ -24,7 +26,7 @@ class PostgresCursor final : public Cursor {
   }
 
  private:
-  const pqxx::row& row_;
+  const PostgresRow& row_;
 };
 
 class Postgres final : public Database {
