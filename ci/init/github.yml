@@ -8,7 +8,7 @@
 name: chamber
 on:
   pull_request:
-  push: {branches: ['**'], tags: ['v*']}  # of the branches, only the default one runs a job
+  push: {branches: [main, master], tags: ['v*']}  # name your default branch here
   # schedule: [{cron: '17 1 * * *'}]
   workflow_dispatch:
 permissions: {contents: read}
@@ -21,7 +21,6 @@ env:
 jobs:
   # This job also fills the caches. Pull requests and tags can read only those of the default branch.
   plan:
-    if: github.event_name != 'push' || github.ref_type == 'tag' || github.ref_name == github.event.repository.default_branch
     runs-on: &runner ubuntu-24.04
     timeout-minutes: 60
     env:
