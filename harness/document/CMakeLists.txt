@@ -1,1 +1,1 @@
-chamber_folder(chamber_document LINKS chamber_base yaml-cpp)
+chamber_folder(chamber_document LINKS chamber_base yaml-cpp::yaml-cpp)
