@@ -19,6 +19,10 @@ foreach(library libstdc++.so.6 libgcc_s.so.1)
     install(FILES "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${library}" DESTINATION "${CHAMBER_LIBEXEC}")
     set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
     set(CMAKE_INSTALL_RPATH "$ORIGIN")
+    if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # their runtimes stay where they are
+      cmake_path(GET runtime PARENT_PATH CMAKE_INSTALL_RPATH)
+    endif()
+    add_link_options(LINKER:--disable-new-dtags)  # RUNPATH would lose against the --library-path in a kind node
   endif()
 endforeach()
 

@@ -350,7 +350,7 @@ TEST_F(KindCells, SaysWhatIsMissing) {
 TEST_F(KindCells, SaysThatDockerIsNotForThisUser) {
   // Nobody may go into the folders that the program and this test's own are in.
   fs::permissions(root_, fs::perms::all);
-  fs::copy_file(built_program(), root_ / "chamber");
+  copy_built_program(built_program(), root_ / "chamber");
   SpawnOptions options;
   options.arguments = {"/usr/bin/setpriv", "--reuid=65534", "--regid=65534", "--clear-groups",
                        root_ / "chamber",  "--runs",        root_ / "runs",  "up",

@@ -1,6 +1,7 @@
 // A team's own tests as the check `passes`, with the real pytest and GoogleTest.
 #include <fmt/format.h>
 
+#include "harness/base/test_built_program.h"
 #include "harness/cli/services/test_switch_service.h"
 
 namespace chamber::test {
@@ -66,7 +67,7 @@ TEST(PassesSample, HasOneCase) {
 }
 
 TEST_F(PassesTest, GoogleTestWithoutATestIsNoPass) {
-  fs::copy_file("/proc/self/exe", repository_ / "gtests");
+  copy_built_program("/proc/self/exe", repository_ / "gtests");
   const Ended ended =
       run_tests({{"one", "run: [./gtests, --gtest_filter=PassesSample.*]"},
                  {"none", "run: [./gtests, --gtest_filter=Nothing, '--gtest_output=xml:${junit}']"},
