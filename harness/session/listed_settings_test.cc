@@ -34,7 +34,8 @@ TEST(ListedSettings, AreAllThatTheCellsFilesGiveANumberOrAFlag) {
       .surroundings = servers::Surroundings::of_process(),
       .server = [](std::string_view) -> Result<ServerPrograms> {
         return ServerPrograms{"4.1.6", "a test", [](std::string_view name) { return "/bin/" + std::string(name); }};
-      }};
+      },
+      .ca_file = ""};
   const auto platform = Platform::create(definitions(), options, *substrate);
   ASSERT_TRUE(platform) << platform.error().message();
   const std::regex setting(
