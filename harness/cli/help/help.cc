@@ -62,6 +62,9 @@ std::string help_footer(const CommandHelp& help, const CLI::App& program) {
 void add_footers(CLI::App& command, const CLI::App& program) {
   const auto help = std::ranges::find(command_helps(), command_path(command), &CommandHelp::name);
   if (help != command_helps().end()) command.footer([help, &program] { return help_footer(*help, program); });
+#if CLI11_VERSION_MAJOR * 100 + CLI11_VERSION_MINOR >= 206
+  command.get_formatter()->enable_footer_formatting(false);  // it would reflow the examples
+#endif
   for (CLI::App* const below : command.get_subcommands({})) add_footers(*below, program);
 }
 
