@@ -27,7 +27,7 @@ LINE_RULES = [
     (r"\busing namespace std\b", ".cc .h", "name what you use"),
     (r"\bstd::(cout|cerr)\b|(?<![\w.:>])printf\(", ".cc .h",
      "print in harness/cli and harness/session only; elsewhere log or return"),
-    (r'^\s*#\s*include\s+"(?!harness/|fixtures/|chaos/|scenarios/|matrix/|reports/)', ".cc .h",
+    (r'^\s*#\s*include\s+"(?!harness/|fixtures/|chaos/|scenarios/|matrix/|reports/|ci/cmake/)', ".cc .h",
      "include from the repository's root"),
     (r"\t", ".cc .h .py .yaml", "no tabs"),
     (r"[ \t]+$", "", "no blanks at the end of a line"),
