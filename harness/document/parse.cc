@@ -12,6 +12,7 @@
 #include <array>
 #include <cerrno>
 #include <memory>
+#include <ranges>
 #include <sstream>
 #include <unordered_map>
 #include <utility>
@@ -102,10 +103,14 @@ class TreeBuilder : public YAML::EventHandler {
     Node node = begin(mark, anchor, "");
     // yaml-cpp gives an empty value the place of what comes after it; its key is what the reader looks for.
     if (!open_.empty() && open_.back().key) node.source = open_.back().key->source;
-    finish(std::move(node));
+    finish(std::move(node), anchor);
   }
 
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
+  void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+    if (const auto known = anchored_.find(anchor); known != anchored_.end()) {
+      count(known->second, open_.size(), places_.at(mark));
+      return finish(known->second);
+    }
     mistakes_.add(places_.at(mark), "aliases (*name) are not allowed; write the value out");
     finish(begin(mark, 0, ""));
   }
@@ -123,12 +128,12 @@ class TreeBuilder : public YAML::EventHandler {
     if (const auto space = node.quoted ? std::nullopt : find_unicode_space(value);
         space && is_misplaced(value, space->offset))
       throw TooMuch{node.source, space->what};
-    if (tag == "?" && may_be_command()) {
+    if (tag == "?" && !limits_.is_lenient && may_be_command()) {
       const bool is_below_key = !open_.empty() && open_.back().key && open_.back().key_line != mark.line;
       const std::string_view change = change_to_command(value, places_.from(mark), is_below_key);
       if (!change.empty()) mistakes_.add(node.source, std::string(change));
     }
-    finish(std::move(node));
+    finish(std::move(node), anchor);
   }
 
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -149,7 +154,17 @@ class TreeBuilder : public YAML::EventHandler {
     std::optional<Node> key;                        // of a map, while its value is awaited
     std::unordered_map<std::string, Source> known;  // where each key stands first
     int key_line = 0;
+    YAML::anchor_t anchor = 0;
   };
+
+  // The limits hold for what an alias repeats.
+  void count(const Node& node, std::size_t depth, const Source& alias) {
+    if (++nodes_ > limits_.nodes || depth > limits_.depth)
+      throw TooMuch{alias, "the aliases make the document too large; write the values out"};
+    for (std::size_t size = node.text.size() / limits_.key_bytes; size > 0; --size) count({}, depth, alias);
+    for (const Node& item : node.items) count(item, depth + 1, alias);
+    for (const Entry& entry : node.entries) count(entry.value, depth + 1, alias);
+  }
 
   // Inside a sentence a Unicode space is text. In a key, or after a first word like "key:" or "-", it was meant as
   // syntax.
@@ -176,7 +191,7 @@ class TreeBuilder : public YAML::EventHandler {
     if (++nodes_ > limits_.nodes) {
       throw TooMuch{node.source, fmt::format("more than {} values in one document", limits_.nodes)};
     }
-    if (anchor != 0) {
+    if (anchor != 0 && !limits_.is_lenient) {
       mistakes_.add(node.source, "anchors (&name) are not allowed; put quotes around a text that begins with &");
     }
     // "?" is a plain scalar. "!" is a quoted one, or the tag `!`, which YAML drops from `! command`.
@@ -194,17 +209,38 @@ class TreeBuilder : public YAML::EventHandler {
     if (open_.size() >= limits_.depth) {
       throw TooMuch{node.source, fmt::format("lists and maps are nested more than {} deep", limits_.depth)};
     }
-    open_.push_back({std::move(node), {}, {}});
+    open_.push_back({std::move(node), {}, {}, 0, anchor});
   }
 
   void close() {
     Node node = std::move(open_.back().node);
+    const YAML::anchor_t anchor = open_.back().anchor;
     open_.pop_back();
-    finish(std::move(node));
+    if (limits_.is_lenient) merge_keys(node);
+    finish(std::move(node), anchor);
+  }
+
+  // A map's own keys beat the merged ones, and a later one beats an earlier one.
+  static void merge_keys(Node& map) {
+    std::vector<Entry> all;
+    for (const Entry& entry : map.entries) {
+      if (entry.key != "<<") continue;
+      all.append_range(entry.value.entries);
+      for (const Node& other : entry.value.items | std::views::reverse) all.append_range(other.entries);
+    }
+    for (Entry& entry : std::exchange(map.entries, {})) {
+      if (entry.key != "<<") all.push_back(std::move(entry));
+    }
+    std::unordered_map<std::string, std::size_t> places;
+    for (Entry& entry : all) {
+      const auto [place, is_new] = places.emplace(entry.key, map.entries.size());
+      (is_new ? map.entries.emplace_back() : map.entries[place->second]) = std::move(entry);
+    }
   }
 
   // Puts a complete value where it belongs.
-  void finish(Node node) {
+  void finish(Node node, YAML::anchor_t anchor = 0) {
+    if (anchor != 0 && limits_.is_lenient) anchored_[anchor] = node;
     if (open_.empty()) {
       root_ = std::move(node);
       return;
@@ -232,12 +268,12 @@ class TreeBuilder : public YAML::EventHandler {
                     fmt::format("the key is {} bytes long; the maximum is {}", key.text.size(), limits_.key_bytes));
       return;
     }
-    if (key.text == "<<") {
+    if (key.text == "<<" && !limits_.is_lenient) {
       mistakes_.add(key.source, "merge keys (<<) are not allowed; write the values out");
       return;
     }
     const auto [first, is_new] = map.known.emplace(key.text, key.source);
-    if (!is_new) {
+    if (!is_new && !limits_.is_lenient) {
       mistakes_.add(key.source, fmt::format("duplicate key {}, first at {}; remove one of them", quote(key.text),
                                             first->second.text()));
       return;
@@ -249,6 +285,7 @@ class TreeBuilder : public YAML::EventHandler {
   const Limits& limits_;
   Mistakes& mistakes_;
   std::vector<Open> open_;
+  std::unordered_map<YAML::anchor_t, Node> anchored_;
   Node root_;
   std::size_t nodes_ = 0;
   int last_line_ = 0;
@@ -326,6 +363,10 @@ std::optional<Node> parse(std::string_view text, std::string_view name, Mistakes
 }
 
 Result<std::string> read_text(const std::filesystem::path& file, const Limits& limits) {
+  return decode(CHAMBER_TRY(read_bytes(file, limits)), file.string());
+}
+
+Result<std::string> read_bytes(const std::filesystem::path& file, const Limits& limits) {
   // O_NONBLOCK so that a named pipe is told from a file instead of waiting for its writer.
   const Fd fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (!fd.valid()) return fail(ErrorKind::kInput, "{}: {}", file.string(), errno_text(errno));
@@ -338,7 +379,7 @@ Result<std::string> read_text(const std::filesystem::path& file, const Limits& l
     const ssize_t got = ::read(fd.get(), part.data(), part.size());
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return fail_errno(errno, "reading {}", file.string());
-    if (got == 0) return decode(std::move(text), file.string());
+    if (got == 0) return text;
     text.append(part.data(), static_cast<std::size_t>(got));
   }
   return fail(ErrorKind::kInput, "{}: larger than {} bytes", file.string(), limits.bytes);

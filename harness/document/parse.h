@@ -20,6 +20,8 @@ struct Limits {
   std::size_t nodes = 50'000;    // scalars, lists and maps together
   std::size_t depth = 32;        // lists and maps inside each other
   std::size_t key_bytes = 1000;  // of one key (yaml-cpp itself refuses more than 1024)
+  // Another program's file, read as PyYAML does: with aliases and merge keys, and the last of two equal keys counts.
+  bool is_lenient = false;
 };
 
 // `name` stands for the file in positions. Text that is no YAML gives nullopt; smaller mistakes (a duplicate key, an
@@ -29,6 +31,8 @@ struct Limits {
 
 // The whole of a regular file; kInput when it can't be read or is larger than the limit.
 [[nodiscard]] Result<std::string> read_text(const std::filesystem::path& file, const Limits& limits = {});
+// The same without decoding.
+[[nodiscard]] Result<std::string> read_bytes(const std::filesystem::path& file, const Limits& limits = {});
 
 // `path=value` onto a tree, as from a command line: "load[0].rate=300/s", "stack={vault: 1}". The value is YAML. The
 // last key, and maps on the way to it, are made when they are not there; whether the key is a known one is found out

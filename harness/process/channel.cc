@@ -2,10 +2,12 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 
@@ -13,7 +15,9 @@ namespace chamber {
 namespace {
 
 constexpr std::size_t kLargest = std::size_t{160} * 1024;
+constexpr std::size_t kLargestInFile = std::size_t{64} << 20U;
 constexpr std::size_t kMostDescriptors = 64;
+constexpr std::string_view kBodyInFile = "in the last descriptor";
 
 Result<Fd> make_socket() {
   Fd made(socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0));
@@ -57,7 +61,15 @@ Result<Channel> Channel::connect(const std::filesystem::path& path) {
 
 Result<void> Channel::send(const nlohmann::json& body, const std::vector<int>& descriptors) {
   const std::string text = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  if (text.size() > kLargest) return fail(ErrorKind::kHarness, "a message of {} bytes is too large", text.size());
+  if (text.size() > kLargestInFile) return fail(ErrorKind::kHarness, "a message of {} bytes is too large", text.size());
+  if (text.size() > kLargest) {
+    const Fd file(memfd_create("chamber-message", MFD_CLOEXEC));
+    if (!file.valid() || write(file.get(), text.data(), text.size()) != std::ssize(text))
+      return fail_errno(errno, "writing a large message");
+    std::vector<int> all = descriptors;
+    all.push_back(file.get());
+    return send(kBodyInFile, all);
+  }
   if (descriptors.size() > kMostDescriptors) return fail(ErrorKind::kHarness, "too many descriptors in a message");
   iovec data{const_cast<char*>(text.data()), text.size()};
   msghdr header{};
@@ -107,6 +119,14 @@ Result<Message> Channel::receive(Deadline deadline) {
     }
   }
   message.body = nlohmann::json::parse(buffer.begin(), buffer.begin() + got, nullptr, false);
+  if (message.body == kBodyInFile && !message.descriptors.empty()) {
+    const Fd file = std::move(message.descriptors.back());
+    message.descriptors.pop_back();
+    buffer.resize(std::clamp<off_t>(lseek(file.get(), 0, SEEK_END), 0, kLargestInFile));
+    if (pread(file.get(), buffer.data(), buffer.size(), 0) != std::ssize(buffer))
+      return fail_errno(errno, "reading a large message");
+    message.body = nlohmann::json::parse(buffer, nullptr, false);
+  }
   if (message.body.is_discarded()) return fail(ErrorKind::kHarness, "a message is not JSON");
   return message;
 }

@@ -1,5 +1,5 @@
 // How the program outside and process 1 of a cell talk: JSON messages with descriptors, one packet each, over a unix
-// socket (SOCK_SEQPACKET, unix(7)). A message is at most 160 KiB; what is larger goes through files of the run folder.
+// socket (SOCK_SEQPACKET, unix(7)). A message above 160 KiB travels in a memory file, up to 64 MiB.
 #pragma once
 
 #include <filesystem>

@@ -212,6 +212,7 @@ class HclValues {
       Node value = is_block ? map_of_items(item.items, at) : literal(item.expression, place(item.value, item.line));
       for (const std::string& label : item.labels | std::views::reverse) {
         Node outer = Node::map(at);
+        outer.quoted = true;
         outer.entries.push_back({label, at, std::move(value)});
         value = std::move(outer);
       }

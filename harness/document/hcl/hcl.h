@@ -30,7 +30,7 @@ struct HclItem {
 [[nodiscard]] std::vector<HclItem> parse_hcl(std::string_view text);
 
 // For a configuration that is going to be used: everything is understood, or it is a mistake with its position. The
-// values must be literals. A label is one more level of maps, and a repeated block repeats its key.
+// values must be literals. A label is one more level of maps, whose map is `quoted`. A repeated block repeats its key.
 [[nodiscard]] Node read_hcl(std::string_view text, std::string_view name, Mistakes& mistakes);
 
 // The expressions in `[a, b]`. Nothing for any other expression.
