@@ -45,7 +45,13 @@ Shape<Environments> environments_shape() {
           .optional("files", &Environment::files,
                     document::map_of(kind, document::located(document::text()), "a map of files"),
                     "Your servers' configuration files, relative to the directory that contains .chamber: vault, "
-                    "patroni, postgresql, zitadel and minio.")
+                    "patroni, postgresql, pgbackrest, haproxy, pgbouncer, zitadel and minio.")
+          .optional("copy", &Environment::copy,
+                    document::map_of(
+                        document::label("a component"),
+                        document::map_of(document::text(), document::located(document::text()), "a map of files"),
+                        "a map of components"),
+                    "Further files of your hosts. For each component, the path in its nodes and your file.")
           .optional("ignore", &Environment::ignore,
                     document::map_of(kind, document::many(document::text()), "a map of lists of keys"),
                     "For each of those files, the keys to run without. A key includes those below it.")

@@ -12,6 +12,8 @@ namespace chamber {
 // How the names of those begin that others keep as they like: no text of ours may hold them, but where their own
 // servers have them is theirs to say.
 inline constexpr std::string_view kSecretOfOthers = "theirs.";
+// Of those, the ones in a team's own files. They are masked, and a server that logs one has leaked nothing of the cell.
+inline constexpr std::string_view kSecretOfFiles = "theirs.file_secret";
 
 struct Secret {
   std::string name;   // what it is, for people: "vault.root_token"

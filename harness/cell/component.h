@@ -134,6 +134,16 @@ class Component {
   // Called after each successful bring-up.
   virtual void brought_up() {}
 
+  // What the running servers made of the settings in a team's files. Only numbers, flags and known words.
+  struct LiveSetting {
+    std::string server;
+    std::string name;
+    std::string value;
+    std::string upstream;
+    std::string remark;
+  };
+  [[nodiscard]] virtual std::vector<LiveSetting> live_settings() const { return {}; }
+
   // Budgets from the live configuration: {"raft.election_budget", {seconds, how it came about}}.
   struct NamedBudget {
     double value;

@@ -15,6 +15,8 @@
 #include <utility>
 #include <vector>
 
+#include "harness/process/view/host_path.h"
+
 namespace chamber {
 
 struct NodeFile {
@@ -128,8 +130,8 @@ struct NodeSpec {
   std::vector<std::string> host_directories = {};
   // Not empty: why a partition from all other nodes does not cut it off, and what to write.
   std::string why_never_isolated = {};
-  // Of `files`: in a local cell each also covers the machine's program of that name, so that its full path runs it too.
-  std::vector<std::string> replacements = {};
+  // In a local cell. With any of them, the node can also write to its own view of the system's directories.
+  std::vector<HostPath> host_paths = {};
   // Connections to its own 127.0.0.1 that lead to another component, at the same port number.
   std::vector<Flow> loopback_forwards = {};
   // Where it is a pod: JSON with further `containers` and `volumes`, which Kubernetes alone runs. A container without

@@ -75,6 +75,7 @@ json to_json(const Stack& stack) {
              {"upgrades", stack.upgrades},
              {"broken", json::object_t(stack.broken.begin(), stack.broken.end())}};
   if (!stack.is_fast) whole["is_fast"] = false;
+  if (!stack.team.files.empty() || !stack.team.names.empty()) whole["team"] = to_json(stack.team);
   if (const auto& node = stack.operator_node)
     whole["operator"] = {
         {"servers", node->servers}, {"project", node->project}, {"shown", node->shown}, {"keep", node->keep_program}};
@@ -98,6 +99,7 @@ Result<Stack> stack_from_json(const json& text) {
     for (const auto& [component, how] : text.at("broken").items()) stack.broken[component] = how.get<std::string>();
     if (const auto node = text.find("operator"); node != text.end())
       stack.operator_node = OperatorNeed{node->at("servers"), node->at("project"), node->at("shown"), node->at("keep")};
+    if (text.contains("team")) stack.team = CHAMBER_TRY(team_hosts_from_json(text.at("team")));
     return stack;
   } catch (const json::exception& problem) {
     return fail(ErrorKind::kInput, "this is not a stack: {}", problem.what());

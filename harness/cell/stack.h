@@ -13,6 +13,7 @@
 
 #include "harness/base/result.h"
 #include "harness/cell/declaration.h"
+#include "harness/cell/team_hosts.h"
 #include "harness/document/parameters.h"
 
 namespace chamber {
@@ -69,6 +70,8 @@ struct Stack {
 
   // `tuning: fast`. Otherwise a server is given only the timeouts and limits that its settings have.
   bool is_fast = true;
+
+  TeamHosts team = {};
 
   [[nodiscard]] bool is_broken(std::string_view component, std::string_view how) const {
     const auto found = broken.find(component);

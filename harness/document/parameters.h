@@ -51,6 +51,7 @@ enum class ParameterType {
   kPort,        // std::string: the number or the name of a port
   kCommand,     // std::string: a text for sh, also where a list of arguments was written
   kOutput,      // std::string: what a command prints, which may be nothing
+  kPaths,       // std::string: one path, or a list of them with ", " between
 };
 
 inline constexpr std::size_t kMostMapBytes = 64 << 10;  // of a kMap as JSON text

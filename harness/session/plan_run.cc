@@ -96,6 +96,15 @@ Result<void> require_same_files(const language::Plan& plan, const fs::path& cell
   const Stack named = CHAMBER_TRY(language::cell_stack(plan.stack, language::TeamsFiles::kNamed));
   const Stack read = CHAMBER_TRY(language::cell_stack(plan.stack, language::TeamsFiles::kRead));
   for (const auto& [component, instance] : read.instances) {
+    const auto digests = [&](const Stack& stack) {
+      std::vector<std::tuple<std::string, std::string, std::vector<std::string>>> all;
+      for (const TeamFile& file : stack.team.files) {
+        if (file.component == component) all.emplace_back(file.sha256, file.destination, file.ignore);
+      }
+      return all;
+    };
+    if (made.nodes(component) > 0 && digests(read) != digests(made))
+      return fail(ErrorKind::kInput, "this cell was made with other files for {}; run without --in", component);
     const auto there = made.instances.find(component);
     if (there == made.instances.end() || instance.declaration) continue;
     for (const auto& [name, value] : instance.settings.all()) {

@@ -112,6 +112,13 @@ RunRecord record_of(const ArtifactRequest& request) {
   record.engines.push_back(harness_engine(*plan.broken));
   record.changed_defaults = changed_defaults_of(request.platform.nodes_so_far(), request.platform.stack().is_fast,
                                                 request.platform.substrate().pods() != nullptr);
+  for (const auto& component : request.platform.components()) {
+    for (const Component::LiveSetting& live : component->live_settings()) {
+      std::erase_if(record.changed_defaults,
+                    [&](const auto& one) { return one.server == live.server && one.setting == live.name; });
+      record.changed_defaults.push_back({live.server, live.name, live.value, live.upstream, live.remark});
+    }
+  }
   record.bring_up = bring_up_of(request.platform.timings());
   for (const FaultOutcome& fault : request.outcome.faults) {
     record.faults.push_back({fault.name, fault.resolved, fault.proof, seconds(fault.time_to_live)});
@@ -128,9 +135,15 @@ RunRecord record_of(const ArtifactRequest& request) {
   return record;
 }
 
+std::vector<Secret> secrets_of_cell() {
+  std::vector<Secret> all = secrets().all();
+  std::erase_if(all, [](const Secret& one) { return one.name == kSecretOfFiles; });
+  return all;
+}
+
 Result<RunRecord::SecretSearch> search(const ArtifactRequest& request) {
   log::flush();
-  const auto known = secrets().all();
+  const auto known = secrets_of_cell();
   // The volumes of nodes are no artifacts: they go with the cell.
   SecretSearchResult found = CHAMBER_TRY(search_secrets(request.folder, known, {"volumes"}));
   if (request.cell_folder != request.folder) {
@@ -150,7 +163,7 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
   const RunRecord::SecretSearch files = CHAMBER_TRY(search(request));
   result.evidence = files.found;
   result.evidence.insert(result.evidence.end(), request.outcome.exposed.begin(), request.outcome.exposed.end());
-  const SecretFinder finder(secrets().all());
+  const SecretFinder finder(secrets_of_cell());
   Substrate& substrate = request.platform.substrate();
   std::size_t logs = 0;
   std::string unread;
@@ -159,7 +172,7 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
       const auto file = substrate.files().open_file(node.name, path);
       if (!file && file.error().kind() == ErrorKind::kUnavailable) continue;  // never begun
       if (!file) return std::unexpected(file.error());
-      const auto names = secrets_in_log(**file, secrets().all());
+      const auto names = secrets_in_log(**file, secrets_of_cell());
       if (!names) {
         unread += fmt::format("; {} of {} was not searched: {}", path, node.name, names.error());
         continue;

@@ -5,82 +5,109 @@
 #include <algorithm>
 #include <set>
 
-#include "fixtures/platform/tuning/file_values.h"
+#include "fixtures/platform/files/team_files.h"
 #include "harness/base/text.h"
 #include "harness/document/json_value.h"
-#include "harness/document/parse.h"
-#include "harness/document/text_check.h"
+#include "harness/process/view/host_path.h"
 
 namespace chamber::matrix {
 namespace {
 
+namespace fs = std::filesystem;
 using document::Node;
+using language::FileKey;
 
-// Vault itself expands the go-sockaddr templates in its addresses, such as {{ GetPrivateIP }}.
-bool has_template_mark(std::string_view line) {
-  line = line.substr(0, line.find(" #"));
-  if (line.starts_with("//")) return false;
-  for (std::size_t at = line.find("{{"); at != std::string_view::npos; at = line.find("{{", at + 2)) {
-    if (!line.substr(std::min(line.find_first_not_of("{ ", at), line.size())).starts_with("Get")) return true;
+constexpr std::size_t kMostFiles = 100;
+
+// A directory stands for the files that Vault's `-config` would load from it, in that order.
+std::vector<std::string> paths_in(const fs::path& root, const std::string& written, bool takes_directory) {
+  std::vector<std::string> paths;
+  std::error_code is_no_directory;
+  for (const fs::directory_entry& entry : fs::directory_iterator(root / written, is_no_directory)) {
+    const fs::path name = entry.path().filename();
+    if ((name.extension() == ".hcl" || name.extension() == ".json") && !name.string().starts_with(".#"))
+      paths.push_back(written / name);
   }
-  return line.starts_with("{%") || line.find("<%") != std::string_view::npos;
+  std::ranges::sort(paths);
+  return takes_directory && !paths.empty() ? paths : std::vector{written};
 }
 
-Result<std::string> text_of_server_file(const Environment& environment, const Located<std::string>& file) {
-  std::string text = CHAMBER_TRY(document::read_text(environment.directory / *file).context(file.source.text()));
-  if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
-  text = document::without_lone_cr(text);
-  if (const auto bad = document::find_bad_byte(text)) {
-    const std::string_view before = std::string_view(text).substr(0, bad->offset);
-    return fail(ErrorKind::kInput, "{}:{}:{}: {}", *file, std::ranges::count(before, '\n') + 1,
-                before.size() - before.rfind('\n'), bad->what);
-  }
-  for (const FileLine& line : file_lines(text, *file)) {
-    if (has_template_mark(line.text))
-      return fail(ErrorKind::kInput, "{}: this is a template; give the rendered file, as a server has it",
-                  line.source.text());
-  }
-  return text;
-}
+class FileFinder {
+ public:
+  FileFinder(const Environment& environment, const language::Vocabulary& vocabulary)
+      : environment_(environment), vocabulary_(vocabulary) {}
 
-void check_kinds_of_files(const Environment& environment, const language::Vocabulary& vocabulary,
-                          document::Mistakes& mistakes) {
-  std::vector<std::string> kinds;
-  for (const language::ComponentSpec& component : vocabulary.components) {
-    for (const language::ServerFile& file : component.files) kinds.push_back(file.name);
+  Result<std::vector<TeamFile>> find() {
+    for (const auto& [kind, file] : environment_.files) add_configuration(kind, file);
+    for (const auto& [kind, keys] : environment_.ignore) {
+      if (!environment_.files.contains(kind))
+        mistakes_.add(environment_.about.source,
+                      fmt::format("`ignore` names {}, and `files` does not; remove it", kind));
+    }
+    for (const auto& [component, copies] : environment_.copy) {
+      for (const auto& [destination, file] : copies) add_copy(component, destination, file);
+    }
+    CHAMBER_CHECK(mistakes_.result());
+    if (!unread_.empty()) return fail(ErrorKind::kInput, "{}", fmt::join(unread_, "\n"));
+    return std::move(files_);
   }
-  for (const auto& [kind, file] : environment.files) {
-    if (std::ranges::count(kinds, kind) > 0) continue;
-    mistakes.add(file.source, fmt::format("chamber reads no file of the kind {}{}", document::quote(kind),
-                                          document::did_you_mean(kind, kinds)));
-  }
-  for (const auto& [kind, keys] : environment.ignore) {
-    if (!environment.files.contains(kind))
-      mistakes.add(environment.about.source, fmt::format("`ignore` names {}, and `files` does not; remove it", kind));
-  }
-}
 
-bool is_ignored_key(const Environment& environment, const std::string& kind, const std::string& key) {
-  const auto ignored = environment.ignore.find(kind);
-  if (ignored == environment.ignore.end()) return false;
-  return is_below(key, std::vector<std::string_view>(ignored->second.begin(), ignored->second.end()));
-}
+ private:
+  void add_configuration(const std::string& kind, const Located<std::string>& file) {
+    std::vector<std::string> kinds;
+    for (const language::ComponentSpec& component : vocabulary_.components) {
+      kinds.append_range(component.files.kinds);
+      if (!std::ranges::contains(component.files.kinds, kind)) continue;
+      for (const std::string& path : paths_in(environment_.directory, *file, component.files.takes_directory)) {
+        add({.component = component.name,
+             .kind = kind,
+             .path = path,
+             .ignore = environment_.ignore.contains(kind) ? environment_.ignore.at(kind) : std::vector<std::string>()},
+            file.source);
+      }
+      return;
+    }
+    mistakes_.add(file.source, fmt::format("chamber reads no file of the kind {}{}", document::quote(kind),
+                                           document::did_you_mean(kind, kinds)));
+  }
 
-// The last value of a setting counts, as in the servers.
-void note_overridden_keys(std::vector<ListedKey>& keys) {
-  std::map<std::string, const ListedKey*> last;
-  for (const ListedKey& one : keys) {
-    if (one.is_applied()) last[one.component + "." + one.key.setting] = &one;
+  void add_copy(const std::string& component, const std::string& destination, const Located<std::string>& file) {
+    if (vocabulary_.component(component) == nullptr)
+      return mistakes_.add(file.source,
+                           fmt::format("{} is no component; write one such as postgres", document::quote(component)));
+    if (!can_be_host_path(destination) || destination.ends_with('/')) {
+      return mistakes_.add(
+          file.source,
+          fmt::format("a node cannot have the file {}; write an absolute path with the file's name, outside /node, "
+                      "/cell, /proc, /sys and /dev",
+                      document::quote(destination)));
+    }
+    // Only its owner's bits count, as in git, so that every checkout gives the same plan.
+    std::error_code reported_below;
+    const bool is_program = (fs::status(environment_.directory / *file, reported_below).permissions() &
+                             fs::perms::owner_exec) != fs::perms::none;
+    add({.component = component,
+         .kind = "",
+         .path = *file,
+         .destination = fs::path(destination).lexically_normal(),
+         .mode = is_program ? 0700U : 0600U},
+        file.source);
   }
-  for (ListedKey& one : keys) {
-    if (!one.is_applied()) continue;
-    const ListedKey& winner = *last.at(one.component + "." + one.key.setting);
-    if (&winner == &one || (winner.key.value == one.key.value && !one.key.is_implied)) continue;
-    one.key.use = FileKey::Use::kReplaced;
-    one.key.why = winner.key.source.text() + " sets it again";
+
+  void add(TeamFile file, const document::Source& source) {
+    if (files_.size() == kMostFiles)
+      return mistakes_.add(source, fmt::format("an environment may have {} files", kMostFiles));
+    if (const Result<void> loaded = load_team_file(environment_.directory, file); !loaded)
+      unread_.push_back(loaded.error().context(source.text()).message());
+    files_.push_back(std::move(file));
   }
-  std::erase_if(keys, [](const ListedKey& one) { return one.key.is_implied && one.key.use != FileKey::Use::kApplied; });
-}
+
+  const Environment& environment_;
+  const language::Vocabulary& vocabulary_;
+  document::Mistakes mistakes_;
+  std::vector<std::string> unread_;
+  std::vector<TeamFile> files_;
+};
 
 Node& entry_of_map(Node& map, const std::string& key, const document::Source& source) {
   if (map.kind != Node::Kind::kMap) map = Node::map(source);
@@ -90,65 +117,46 @@ Node& entry_of_map(Node& map, const std::string& key, const document::Source& so
 
 }  // namespace
 
-std::string ListedKey::use() const {
-  if (is_ignored) return "ignored";
-  return is_applied() ? "applied" : blocks() ? "not supported" : "replaced";
-}
-
-std::string ListedKey::outcome() const {
-  if (!is_applied()) return key.why;
-  return fmt::format("{}.{}={}{}", component, key.setting,
-                     key.value.is_string() ? key.value.get<std::string>() : key.value.dump(),
-                     key.is_implied ? ", the server's default for a key that the file lacks" : "");
-}
-
-Result<std::vector<ListedKey>> keys_of_files(const Environment& environment, const language::Vocabulary& vocabulary) {
-  document::Mistakes mistakes;
-  check_kinds_of_files(environment, vocabulary, mistakes);
-  std::vector<ListedKey> listed;
+Result<EnvironmentFiles> read_files_of(const Environment& environment, const language::Vocabulary& vocabulary) {
+  EnvironmentFiles all{.team = {}, .keys = {}, .settings = Node::map({})};
+  all.team.files = CHAMBER_TRY(FileFinder(environment, vocabulary).find());
+  for (const auto& [host, node] : environment.hosts) all.team.names[host] = *node;
+  std::vector<std::string> unread;
   for (const language::ComponentSpec& component : vocabulary.components) {
-    for (const language::ServerFile& kind : component.files) {
-      const auto file = environment.files.find(kind.name);
-      if (file == environment.files.end()) continue;
-      const std::string text = CHAMBER_TRY(text_of_server_file(environment, file->second));
-      std::vector<FileKey> keys;
-      kind.read(text, *file->second, keys, mistakes);
-      for (FileKey& key : keys) {
-        const bool is_ignored = is_ignored_key(environment, kind.name, key.key);
-        listed.push_back({component.name, kind.name, std::move(key), is_ignored});
-      }
+    if (!all.team.configures(component.name)) continue;
+    Result<language::FileReading> reading = component.files.read(all.team);
+    if (!reading) {
+      unread.push_back(reading.error().message());
+      continue;
+    }
+    all.keys.append_range(reading->keys);
+    all.team.ports.merge(reading->ports);
+    all.team.log_texts.merge(reading->log_texts);
+    for (const language::FileSetting& setting : reading->settings) {
+      Node* node = &entry_of_map(all.settings, component.name, setting.source);
+      for (const std::string& key : text::parts(setting.name, '.')) node = &entry_of_map(*node, key, setting.source);
+      *node = document::node_of(setting.value);
+      node->source = setting.source;
     }
   }
-  CHAMBER_CHECK(mistakes.result());
-  note_overridden_keys(listed);
-  return listed;
+  if (!unread.empty()) return fail(ErrorKind::kInput, "{}", fmt::join(unread, "\n"));
+  for (TeamFile& file : all.team.files) file.content.clear();
+  return all;
 }
 
-Result<void> require_supported(const std::vector<ListedKey>& keys, const std::string& environment) {
+Result<void> require_supported(const std::vector<FileKey>& keys, const std::string& environment) {
   document::Mistakes mistakes;
   std::map<std::string, std::set<std::string>> to_ignore;
-  for (const ListedKey& one : keys) {
-    if (!one.blocks()) continue;
-    mistakes.add(one.key.source, fmt::format("{} is not supported: {}", one.key.key, one.key.why));
-    to_ignore[one.file].insert(one.key.key);
+  for (const FileKey& one : keys) {
+    if (one.use != FileKey::Use::kUnsupported) continue;
+    mistakes.add(one.source, fmt::format("{} is not supported: {}", one.key, one.why));
+    to_ignore[one.kind].insert(one.key);
   }
   if (mistakes.none()) return {};
   std::vector<std::string> lists;
   for (const auto& [file, names] : to_ignore) lists.push_back(fmt::format("{}: [{}]", file, fmt::join(names, ", ")));
   return fail(ErrorKind::kInput, "{}\nTo run without these keys, add them to the environment {}:\n  ignore: {{{}}}",
               mistakes.error(), environment, fmt::join(lists, ", "));
-}
-
-Settings settings_of_files(const std::vector<ListedKey>& keys) {
-  Settings settings = Node::map({});
-  for (const ListedKey& one : keys) {
-    if (!one.is_applied()) continue;
-    Node* node = &entry_of_map(settings, one.component, one.key.source);
-    for (const std::string& key : text::parts(one.key.setting, '.')) node = &entry_of_map(*node, key, one.key.source);
-    *node = document::node_of(one.key.value);
-    node->source = one.key.source;
-  }
-  return settings;
 }
 
 }  // namespace chamber::matrix

@@ -1,4 +1,4 @@
-// The configuration files of an environment, key by key.
+// The configuration files of an environment, and what a cell does with them.
 #pragma once
 
 #include <string>
@@ -9,28 +9,18 @@
 
 namespace chamber::matrix {
 
-struct ListedKey {
-  std::string component;
-  std::string file;  // its kind: "patroni"
-  language::FileKey key;
-  bool is_ignored = false;
-
-  [[nodiscard]] bool is_applied() const { return !is_ignored && key.use == language::FileKey::Use::kApplied; }
-  [[nodiscard]] bool blocks() const { return !is_ignored && key.use == language::FileKey::Use::kUnsupported; }
-  // "applied", "replaced", "not supported" or "ignored"
-  [[nodiscard]] std::string use() const;
-  // The setting that it becomes, or why it becomes none.
-  [[nodiscard]] std::string outcome() const;
+struct EnvironmentFiles {
+  TeamHosts team;  // as a plan has it
+  std::vector<language::FileKey> keys;
+  Settings settings;  // what a plan must know of them, in the form of an environment's `settings`
 };
 
 // kInput for a file that cannot be read or is a template, and for every mistake of syntax.
-[[nodiscard]] Result<std::vector<ListedKey>> keys_of_files(const Environment& environment,
-                                                           const language::Vocabulary& vocabulary);
+[[nodiscard]] Result<EnvironmentFiles> read_files_of(const Environment& environment,
+                                                     const language::Vocabulary& vocabulary);
 
 // kInput, with all keys that are not supported and the `ignore` that accepts them.
-[[nodiscard]] Result<void> require_supported(const std::vector<ListedKey>& keys, const std::string& environment);
-
-// The applied keys, in the form of an environment's `settings`.
-[[nodiscard]] Settings settings_of_files(const std::vector<ListedKey>& keys);
+[[nodiscard]] Result<void> require_supported(const std::vector<language::FileKey>& keys,
+                                             const std::string& environment);
 
 }  // namespace chamber::matrix

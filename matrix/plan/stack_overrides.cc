@@ -63,6 +63,8 @@ class StackMerger {
       result_.arguments.push_back("stack.tuning=" + **setup_.tuning);
       result_.sources[result_.arguments.back()] = setup_.tuning->source;
     }
+    if (!setup_.own_files.files.empty())
+      result_.arguments.push_back("stack.own_files=" + to_json(setup_.own_files).dump());
     // A setting can add, remove or resize a dependency, so the stack is resolved again after each change.
     document::Mistakes reported_later;
     language::ResolvedStack resolved = resolve_stack(stack_, vocabulary_, reported_later);
@@ -300,13 +302,14 @@ Result<StackSetup> setup_of_environment(const std::string& name, const Environme
     return fail(ErrorKind::kInput, "{}: {} is no node; write one such as postgres-1", node.source.text(),
                 document::quote(*node));
   }
-  if (!environment.files.empty() || !environment.ignore.empty()) {
-    const std::vector<ListedKey> keys = CHAMBER_TRY(keys_of_files(environment, vocabulary));
-    CHAMBER_CHECK(require_supported(keys, name));
-    setup.layers.push_back(
-        CHAMBER_TRY(read_layer("the files of the environment " + name, settings_of_files(keys), shape)));
+  if (!environment.files.empty() || !environment.ignore.empty() || !environment.copy.empty()) {
+    const EnvironmentFiles files = CHAMBER_TRY(read_files_of(environment, vocabulary));
+    CHAMBER_CHECK(require_supported(files.keys, name));
+    setup.own_files = files.team;
+    setup.layers.push_back(CHAMBER_TRY(read_layer("the files of the environment " + name, files.settings, shape)));
     setup.layers.back().is_of_files = true;
-    if (!setup.tuning) setup.tuning = {language::kUpstream, environment.files.begin()->second.source};
+    if (!setup.tuning && !environment.files.empty())
+      setup.tuning = {language::kUpstream, environment.files.begin()->second.source};
   }
   setup.layers.push_back(CHAMBER_TRY(read_layer("the environment " + name, environment.settings, shape)));
   return setup;

@@ -35,6 +35,7 @@ struct StackSetup {
   std::optional<Located<std::string>> tuning = {};  // of a scenario that names none
   language::NameMap hosts = {};
   language::NameMap units = {};
+  TeamHosts own_files = {};
 };
 
 // With its files and its settings as layers. kInput also for a key of a file that is neither supported nor ignored.

@@ -186,7 +186,10 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
     run.failovers[component.name] = CHAMBER_TRY(failover_steps_of(component.name, source));
     if (std::ranges::any_of(run.faults, &RunEvidence::Fault::hits_api))
       run.api_symptoms[component.name] = CHAMBER_TRY(api_symptoms_of(component.name, source));
-    for (const FailoverSteps& steps : run.failovers.at(component.name)) {
+    for (FailoverSteps& steps : run.failovers.at(component.name)) {
+      for (const auto& [known, theirs] : run.plan.stack.own_files.value_or(TeamHosts()).log_texts) {
+        for (std::string& line : steps.routed.logs) line = text::replaced(line, known, theirs);
+      }
       for (const GovernedStep* step : steps.governed_steps()) {
         run.settings[step->setting] =
             run.is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);

@@ -33,6 +33,8 @@ std::string type_text(const ParameterSpec& spec) {
       return "port";
     case ParameterType::kCommand:
       return "command";
+    case ParameterType::kPaths:
+      return "files";
     case ParameterType::kOutput:
     case ParameterType::kText:
       return "text";

@@ -54,7 +54,10 @@ void validate_port(const FaultEntry& fault, const ResolvedStack& stack, const Vo
     const bool is_target = is_end_of_link(spec.name, **fault.target);
     if (stack.nodes(spec.name) == 0 || (!is_target && !is_end_of_link(spec.name, text_of(fault.parameters, "to"))))
       continue;
-    (is_target ? of_target : of_others).insert(spec.ports.begin(), spec.ports.end());
+    for (const auto& [name, usual] : spec.ports) {
+      (is_target ? of_target : of_others)
+          .emplace(name, stack.own_files.value_or(TeamHosts()).port(spec.name + "." + name, usual).number);
+    }
     knows_all = knows_all && !spec.ports.empty();
   }
   const std::string written = text_of(fault.parameters, "port");

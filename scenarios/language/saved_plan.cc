@@ -94,7 +94,8 @@ Shape<ResolvedStack> stack_shape() {
       .optional("kubernetes_zones", &ResolvedStack::kubernetes_zones, any_count(), "")
       .optional("kubernetes_version", &ResolvedStack::kubernetes_version, any_text(), "")
       .field(kTuningKey, "", false, tuning.schema(), read_tuning, write_tuning)
-      .optional("environment", &ResolvedStack::environment, any_text(), "");
+      .optional("environment", &ResolvedStack::environment, any_text(), "")
+      .optional("own_files", &ResolvedStack::own_files, own_files_shape(), "");
 }
 
 Shape<LoadEntry> load_shape() {

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "harness/document/json_value.h"
 #include "scenarios/language/tuning/tuning.h"
 
 namespace chamber::language {
@@ -192,6 +193,8 @@ Shape<StackEntry> stack_map_shape(const Vocabulary& vocabulary) {
         kTuningKey, &StackEntry::tuning, tuning_shape(),
         "The timeouts and limits that nothing else sets. Default: upstream, and fast in built-in scenarios.");
   }
+  object.optional("own_files", &StackEntry::own_files, own_files_shape(),
+                  "The paths and digests of an environment's `files` and `copy`. The environment writes it.");
   std::vector<std::string> keys = {"profile"};
   for (const ComponentSpec& spec : vocabulary.components) {
     keys.push_back(spec.name);
@@ -379,6 +382,17 @@ std::int64_t ResolvedStack::nodes(std::string_view component) const {
   return found == nullptr ? 0 : *found->nodes;
 }
 
+Shape<TeamHosts> own_files_shape() {
+  const auto read = [](const Node& node, Mistakes& mistakes) -> std::optional<TeamHosts> {
+    Result<TeamHosts> hosts = team_hosts_from_json(document::any_json().read(node, mistakes).value_or(Json()));
+    if (hosts) return *std::move(hosts);
+    mistakes.add(node.source, hosts.error().message());
+    return std::nullopt;
+  };
+  return {"a map of files", Json{{"type", "object"}}, read,
+          [](const TeamHosts& hosts) { return Json(chamber::to_json(hosts)); }};
+}
+
 Shape<StackEntry> stack_shape(const Vocabulary& vocabulary) {
   const Shape<StackEntry> brief = document::mapped<StackEntry, Located<std::string>>(
       document::located(profile_shape()),
@@ -434,6 +448,10 @@ ResolvedStack resolve_stack(const StackEntry& entry, const Vocabulary& vocabular
       mistakes.add(map != nullptr && !map->source.is_default() ? map->source : whole, broken);
     }
     stack.components.push_back(std::move(component));
+  }
+  if ((stack.own_files = entry.own_files)) {
+    std::erase_if(stack.own_files->files, [&](const TeamFile& file) { return !counts.contains(file.component); });
+    if (stack.own_files->files.empty()) stack.own_files.reset();
   }
   return stack;
 }

@@ -45,6 +45,7 @@ struct StackEntry {
   std::map<std::string, ComponentEntry> components;
   std::optional<Located<std::string>> versions = {};  // "pinned" or "current"
   std::optional<Located<std::string>> tuning = {};    // tuning/tuning.h; none: fast
+  std::optional<TeamHosts> own_files = {};            // an environment writes it
 };
 
 // Whether `versions: current` chose the value of this source.
@@ -74,6 +75,7 @@ struct ResolvedStack {
   std::optional<Located<std::int64_t>> kubernetes_zones = {};  // none: each Kubernetes node is a zone of its own
   Located<std::string> tuning = {"fast", {}};
   std::optional<std::string> environment = {};  // the name of the one that was applied
+  std::optional<TeamHosts> own_files = {};      // of these components, without their contents
 
   // Null when the stack is without it.
   [[nodiscard]] const ResolvedComponent* find(std::string_view component) const;
@@ -81,6 +83,7 @@ struct ResolvedStack {
   [[nodiscard]] std::int64_t nodes(std::string_view component) const;
 };
 
+[[nodiscard]] document::Shape<TeamHosts> own_files_shape();
 [[nodiscard]] document::Shape<StackEntry> stack_shape(const Vocabulary& vocabulary);
 
 // Fills in counts, needed components, engines, settings; adds a mistake where a component's rule is broken.

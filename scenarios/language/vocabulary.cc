@@ -94,6 +94,17 @@ Shape<std::string> map_as_text_shape() {
           [](const std::string& text) { return Json::parse(text, nullptr, false); }};
 }
 
+Shape<std::string> paths_shape() {
+  const Shape<std::string> one = document::text();
+  const Shape<std::vector<std::string>> list = document::list_of(one, "a list of files", 1, 100);
+  const auto read = [one, list](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+    if (node.kind != Node::Kind::kList) return one.read(node, mistakes);
+    return list.read(node, mistakes).transform([](const auto& all) { return fmt::format("{}", fmt::join(all, ", ")); });
+  };
+  return {"a file or a list of files", Json{{"anyOf", {one.schema(), list.schema()}}}, read,
+          [](const std::string& paths) { return Json(paths); }};
+}
+
 Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   const Shape<std::string> by_name = document::one_of("a target", names_of(vocabulary.targets));
   std::vector<std::string> components;
@@ -231,6 +242,8 @@ Shape<ParameterValue> parameter_shape(const ParameterSpec& spec, const Vocabular
       return as_value(output_shape());
     case ParameterType::kText:
       return as_value(document::text());
+    case ParameterType::kPaths:
+      return as_value(paths_shape());
     case ParameterType::kChoice:
       return as_value(document::one_of(fmt::format("a choice for {}", spec.name), spec.choices));
     case ParameterType::kTarget:

@@ -14,6 +14,7 @@
 #include "harness/base/result.h"
 #include "harness/cell/capability.h"
 #include "harness/cell/declaration.h"
+#include "harness/cell/team_hosts.h"
 #include "harness/document/parameters.h"
 #include "scenarios/language/workload_model.h"
 
@@ -29,14 +30,14 @@ using document::typed_value_shape;
 
 // The settings, engine and version of a component, when they are resolved: see stack.h.
 struct ResolvedComponent;
-struct FileKey;  // tuning/file_key.h
+struct FileReading;  // tuning/file_key.h
 
-// A kind of configuration file that an environment can name.
-struct ServerFile {
-  std::string name;  // its key under `files`
-  // `text` is UTF-8 without a byte order mark. `shown` stands for the file in positions.
-  void (*read)(std::string_view text, const std::string& shown, std::vector<FileKey>& keys,
-               document::Mistakes& mistakes);
+// The configuration files that an environment can name for a component.
+struct ServerFiles {
+  std::vector<std::string> kinds = {};  // their keys under `files`
+  // Called if there is one of them. It also sees the ports of the components before it. kInput for a mistake of syntax.
+  Result<FileReading> (*read)(const TeamHosts& team) = nullptr;
+  bool takes_directory = false;
 };
 
 // A component that is needed when a setting has a value.
@@ -133,7 +134,7 @@ struct ComponentSpec {
   bool has_data_directory = false;                  // for the check `disk_use`, although `wipe` does not apply
   std::vector<ClientProgram> programs = {};
   std::vector<std::string> exits_without = {};  // of a team's service: the components without which it exits by design
-  std::vector<ServerFile> files = {};           // a later one takes precedence
+  ServerFiles files = {};
   // The keys of its maps that mean the same as a named setting: {"patroni_config.ttl", "ttl"}.
   std::map<std::string, std::string> same_settings = {};
   std::string (*mode)(const ResolvedComponent& component) = nullptr;  // "synchronous replication"; may be empty

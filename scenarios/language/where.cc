@@ -158,6 +158,8 @@ bool fits_zones(const Plan& plan, std::int64_t zones) {
 std::string why_not_on(const SubstrateLimits& substrate, const Plan& plan, const Vocabulary& vocabulary) {
   if (!plan.chart_values.empty() && !substrate.has(Capability::kPlatformFile))
     return "`values` changes a chart, so it needs a platform file";
+  if (substrate.has(Capability::kPods) && plan.stack.own_files && plan.stack.own_files->file("") != nullptr)
+    return "the environment has `copy`, and a pod has only the cell's paths; use --on local";
   if (std::string why = unmet_requirement(plan, vocabulary, substrate.capabilities()); !why.empty()) return why;
   if (std::string why = why_commands_cannot_run(substrate, plan, vocabulary); !why.empty()) return why;
   for (const ResolvedComponent& component : plan.stack.components) {

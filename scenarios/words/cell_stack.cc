@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "fixtures/platform/files/team_files.h"
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/file/stored_secrets.h"
 #include "fixtures/service/host_programs.h"
@@ -106,6 +107,9 @@ Result<chamber::Stack> cell_stack(const ResolvedStack& stack, TeamsFiles files) 
   cell.kubernetes_nodes = static_cast<int>(*stack.kubernetes_nodes);
   if (stack.kubernetes_zones) cell.kubernetes_zones = static_cast<int>(**stack.kubernetes_zones);
   if (stack.kubernetes_version) cell.versions["kubernetes"] = **stack.kubernetes_version;
+  if (stack.own_files) cell.team = *stack.own_files;
+  if (stack.own_files && files == TeamsFiles::kRead)
+    cell.team = CHAMBER_TRY(with_contents(service::repository_root().value_or(""), *stack.own_files));
   for (const ResolvedComponent& component : stack.components) CHAMBER_CHECK(add_instance(component, files, cell));
   for (auto& [name, instance] : cell.instances) {
     const auto& servers = find_definition(definitions(), name)->servers;
@@ -121,6 +125,7 @@ Result<chamber::Stack> cell_stack(const Plan& plan, TeamsFiles files) {
   cell.limits_memory.merge(limited_in_memory(plan));
   cell.upgrades = upgrades_of(plan);
   if (!has_commands(plan)) return cell;
+  for (const auto& [host, node] : plan.hosts) cell.team.names[host] = *node;
   add_operator_node(cell);
   if (files == TeamsFiles::kRead)
     cell.operator_node->shown = CHAMBER_TRY(paths_of_commands(plan, cell.operator_node->project));

@@ -11,6 +11,9 @@ environments:
     #   vault: ansible/files/vault.hcl
     #   patroni: ansible/files/patroni.yml  # or the output of `patronictl show-config`
     #   postgresql: ansible/files/postgresql.conf
+    #   haproxy: ansible/files/haproxy.cfg
+    #   pgbouncer: ansible/files/pgbouncer.ini
+    #   pgbackrest: ansible/files/pgbackrest.conf
     #   zitadel: deploy/zitadel.yaml
     #   minio: deploy/minio.env
     # These take precedence over the files.

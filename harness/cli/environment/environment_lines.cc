@@ -1,8 +1,13 @@
 #include "harness/cli/environment/environment_lines.h"
 
-#include <algorithm>
-#include <nlohmann/json.hpp>
+#include <fmt/ranges.h>
 
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "fixtures/platform/server_settings.h"
 #include "harness/cell/substrates.h"
 #include "harness/document/json_value.h"
 #include "matrix/environments/server_files.h"
@@ -14,14 +19,61 @@
 namespace chamber {
 namespace {
 
-nlohmann::json environment_rows(const matrix::Environment& environment, std::vector<matrix::ListedKey> keys) {
-  std::ranges::stable_sort(keys, {}, [](const matrix::ListedKey& one) { return one.key.source; });
+using Use = language::FileKey::Use;
+
+std::string name_of_use(Use use) {
+  constexpr std::array kNames{"as written", "replaced", "added", "ignored", "not supported"};
+  return kNames.at(std::to_underlying(use));
+}
+
+// What runs, what differs and what needs a decision. Keys that differ for the same reason share a line.
+std::string summary_of_files(const matrix::EnvironmentFiles& files) {
+  std::string text;
+  for (const TeamFile& file : files.team.files) {
+    const auto is_passed = [&](const language::FileKey& key) {
+      return key.use == Use::kAsWritten && key.source.file() == file.path;
+    };
+    text += fmt::format("  {:13} {}{}\n", file.component, escape_terminal(file.path),
+                        file.kind.empty()
+                            ? ", copied to " + escape_terminal(file.destination)
+                            : fmt::format(", {} keys as written", std::ranges::count_if(files.keys, is_passed)));
+  }
+  for (const auto& [name, port] : files.team.ports)
+    text += fmt::format("  {:13} {} port {}{}\n", name.substr(0, name.find('.')), name.substr(name.find('.') + 1),
+                        port.number, port.has_tls ? "" : ", without TLS");
+  for (const document::Entry& component : files.settings.entries) {
+    document::Mistakes none;
+    std::vector<std::string> values;
+    for (const auto& [name, value] :
+         flatten_settings(document::any_json().read(component.value, none).value_or(document::Json()).dump()))
+      values.push_back(fmt::format("{}={}", name, value.is_string() ? value.get<std::string>() : value.dump()));
+    text += fmt::format("  {:13} {}\n", component.key, escape_terminal(fmt::format("{}", fmt::join(values, ", "))));
+  }
+  if (!text.empty()) text = "\nWhat runs\n" + text;
+  for (const bool needs_decision : {false, true}) {
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> groups;  // by file and reason
+    for (const language::FileKey& key : files.keys) {
+      if (key.use == Use::kAsWritten || (key.use == Use::kUnsupported) != needs_decision) continue;
+      std::vector<std::string>& names = groups[{key.kind, key.why}];
+      if (!std::ranges::contains(names, key.key)) names.push_back(key.key);
+    }
+    if (!groups.empty()) text += needs_decision ? "\nWhat needs a decision\n" : "\nWhat differs\n";
+    for (const auto& [group, names] : groups)
+      text += fmt::format("  {:13} {}: {}\n", group.first, group.second,
+                          escape_terminal(fmt::format("{}", fmt::join(names, ", "))));
+  }
+  return text;
+}
+
+nlohmann::json environment_rows(const matrix::Environment& environment, std::vector<language::FileKey> keys) {
+  std::ranges::stable_sort(keys, {}, &language::FileKey::source);
   nlohmann::json rows = nlohmann::json::array();
   const auto add = [&rows](const std::string& use, const std::string& key, const document::Source& source,
                            const std::string& outcome) {
     rows.push_back({{"use", use}, {"key", key}, {"source", source.text()}, {"outcome", outcome}});
   };
-  for (const matrix::ListedKey& one : keys) add(one.use(), one.key.key, one.key.source, one.outcome());
+  for (const language::FileKey& one : keys)
+    add(name_of_use(one.use), one.key, one.use == Use::kAdded ? document::Source::said(one.kind) : one.source, one.why);
   for (const auto& [key, choice] :
        {std::pair("profile", &environment.profile), std::pair("versions", &environment.versions),
         std::pair("tuning", &environment.tuning)}) {
@@ -55,13 +107,14 @@ Result<int> describe_environment(const CommonOptions& options) {
   const matrix::Environments all = CHAMBER_TRY(matrix::all_environments());
   const std::string name = CHAMBER_TRY(matrix::environment_name(all, options.environment, kLocal));
   const matrix::Environment& environment = all.environments.at(name);
-  const nlohmann::json rows =
-      environment_rows(environment, CHAMBER_TRY(matrix::keys_of_files(environment, vocabulary)));
+  const matrix::EnvironmentFiles files = CHAMBER_TRY(matrix::read_files_of(environment, vocabulary));
+  const nlohmann::json rows = environment_rows(environment, files.keys);
   if (options.json) {
     const nlohmann::json answer{{"environment", name}, {"about", *environment.about}, {"keys", rows}};
     fmt::print("{}\n", answer.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
   } else {
     fmt::print("{}: {}\n", name, escape_terminal(*environment.about));
+    if (!files.team.files.empty()) fmt::print("{}\nEach key\n", summary_of_files(files));
     for (const nlohmann::json& row : rows) {
       const auto text = [&row](const char* column) { return escape_terminal(row.at(column).get<std::string>()); };
       fmt::print("{:13} {:52} {:24} {}\n", text("use"), text("key"), text("source"), text("outcome"));

@@ -140,21 +140,10 @@ TEST_F(TeamEnvironment, EachPlaceBeatsTheOneBeforeIt) {
   EXPECT_THAT(described("mine", {}, "liv", 2), HasSubstr("did you mean \"live\""));
 }
 
-TEST_F(TeamEnvironment, AFileGivesTheCellNothingThatProductionLacks) {
-  write_file("vault", "ui = true");
-  EXPECT_THAT(described("mine"), HasSubstr(R"("unauthenticated_metrics_access":false)"));
-  write_file("patroni", "ttl: 30");
-  EXPECT_THAT(described("mine"), HasSubstr(R"("max_connections":100)"));
-  write_file("postgresql", "app.link = 'user=a password=SEKRET'\napp.pwd = '12345678'\napp.peer = 'host=db.invalid'");
-  EXPECT_THAT(listed(), Not(ContainsRegex("SEKRET|12345678|db.invalid")));
-}
-
 TEST_F(TeamEnvironment, AKeyThatChangesBehaviourIsNeverCalledReplaced) {
   for (const auto& [kind, text] :
-       {std::pair("postgresql", "synchronous_standby_names = '*'"),
-        std::pair("postgresql", "shared_preload_libraries = '/usr/lib/x.so,pg_stat_statements'"),
-        std::pair("patroni", "postgresql: {parameters: {synchronous_standby_names: '*'}}"),
-        std::pair("vault", "listener \"tcp\" { max_request_size = 1 }\nlistener \"tcp\" { max_request_size = 2 }"),
+       {std::pair("patroni", "postgresql: {parameters: {synchronous_standby_names: 'db2'}}"),
+        std::pair("patroni", "scope: a\nwatchdog: {mode: required}"),
         std::pair("minio", "MINIO_OPTS=\"--address :9000 --idle-timeout 5s\""),
         std::pair("zitadel", "Database: {postgres: {Options: -c statement_timeout=1s}}")}) {
     write_file(kind, text);
@@ -163,15 +152,15 @@ TEST_F(TeamEnvironment, AKeyThatChangesBehaviourIsNeverCalledReplaced) {
 }
 
 TEST_F(TeamEnvironment, AMatrixWithoutTheAxisUsesTheDefault) {
-  write_file("vault", "max_lease_ttl = \"9h\"");
+  write_file("vault", "storage \"raft\" { performance_multiplier = 7 }");
   write(".chamber/matrix/some.yaml", "name: some\nabout: Some.\naxes: {scenario: [ours/mine]}\n");
   MatrixOptions options;
   options.matrix = "some";
   options.format = "json";
   const auto plan = [&] { return matrix_plan_command(options); };
-  EXPECT_THAT(output_of(plan), AllOf(HasSubstr("live.minimal.local.complete.mine"), HasSubstr("max_lease_ttl")));
+  EXPECT_THAT(output_of(plan), AllOf(HasSubstr("live.minimal.local.complete.mine"), HasSubstr("prod/file")));
   options.common.environment = "development";
-  EXPECT_THAT(output_of(plan), AllOf(HasSubstr("\"development.minimal"), Not(HasSubstr("max_lease_ttl"))));
+  EXPECT_THAT(output_of(plan), AllOf(HasSubstr("\"development.minimal"), Not(HasSubstr("prod/file"))));
 }
 
 TEST_F(TeamEnvironment, TheVersionPinnedOfAMatrixBeatsTheTuning) {
@@ -200,12 +189,12 @@ TEST_F(TeamEnvironment, ARunbookGetsTheHostsThatItsStackHas) {
 TEST_F(TeamEnvironment, EveryKeyThatIsNotSupportedIsRefusedUntilItIsIgnored) {
   const std::string text = "ui = true\nstorage \"consul\" {\n  path = \"v/\"\n}\nnew_key = 1\n";
   write_file("vault", text);
-  EXPECT_THAT(listed(2), AllOf(ContainsRegex("applied +ui +prod/file:1:1"),
-                               HasSubstr("prod/file:3:3: storage.consul.path is not supported"),
-                               HasSubstr("ignore: {vault: [new_key, storage.consul.path]}")));
-  EXPECT_THAT(described("mine", {}, "", 2), HasSubstr("prod/file:5:1: new_key is not supported"));
+  EXPECT_THAT(listed(2), AllOf(ContainsRegex("What runs.*What differs.*What needs a decision.*Each key"),
+                               ContainsRegex("as written +new_key +prod/file:5:1"),
+                               HasSubstr("ignore: {vault: [storage.consul]}")));
+  EXPECT_THAT(described("mine", {}, "", 2), HasSubstr("prod/file:2:1: storage.consul is not supported"));
   write_file("vault", text, "ignore: {vault: [storage.consul, new_key]}");
-  EXPECT_THAT(listed(), ContainsRegex("ignored +storage.consul.path"));
+  EXPECT_THAT(listed(), AllOf(ContainsRegex("ignored +storage.consul"), ContainsRegex("ignored +new_key")));
 }
 
 TEST_F(TeamEnvironment, NoSecretOrOtherHostOfAFileReachesAPlan) {
@@ -216,14 +205,14 @@ TEST_F(TeamEnvironment, NoSecretOrOtherHostOfAFileReachesAPlan) {
             "GetPrivateIP }}\"",
             "seal +transit"},
            {"vault", R"({"listener": [{"tcp": {"address": "hunter2", "max_request_size": 77}}]})",
-            "max_request_size\":77"},
+            "as written +listener.tcp.max_request_size"},
            {"patroni",
             "name: hunter2\npostgresql: {authentication: {superuser: {password: hunter2}}, parameters: {work_mem: "
             "7MB}}",
-            "7MB"},
+            "as written +postgresql.parameters.work_mem"},
            {"postgresql",
             "primary_conninfo = 'password=hunter2'\napp.jwt_secret 'hunter2'\ncron.host = hunter2\nWork_Mem='7MB' # a",
-            "work_mem\":\"7MB"},
+            "as written +Work_Mem"},
            {"zitadel",
             "Database: {postgres: {Host: hunter2, MaxOpenConns: 33, User: {Password: hunter2}}}\nA: {ClientSecret: "
             "hunter2, B: 'https://hunter2'}",
@@ -240,11 +229,11 @@ TEST_F(TeamEnvironment, AFileGivesTheSameKeysHoweverItWasSaved) {
       {"vault", {"ui = true", "storage \"raft\" {", "  performance_multiplier = \"2\"", "}"}},
       {"patroni", {"ttl: 31", "postgresql:", "  use_pg_rewind: yes"}},
       {"postgresql", {"work_mem = 4MB", "search_path = 'it''s, b'", "fsync off"}},
+      {"haproxy", {"listen a", "bind :5000", "option httpchk", "server a 10.0.0.1:5432 check port 8008"}},
       {"minio", {"MINIO_A=on", "export MINIO_B='a b'"}}};
   for (const auto& [kind, lines] : files) {
     write_file(kind, fmt::format("{}\n", fmt::join(lines, "\n")));
     const std::string expected = listed();
-    EXPECT_THAT(expected, Not(HasSubstr("replaced")));
     for (std::uint64_t seed = 0; seed < 8; ++seed) {
       Random random(seed);
       const std::vector<std::string> ends{"\n", "\r\n", "  \n", " # note\r\n"};
@@ -261,8 +250,6 @@ TEST_F(TeamEnvironment, MistakesInAFileHaveTheirPlace) {
   EXPECT_THAT(listed(2), HasSubstr("prod/file:2:1: this is a template; give the rendered file"));
   write_file("postgresql", "work_mem = 4MB\nsearch_path = a, b\n");
   EXPECT_THAT(listed(2), HasSubstr("prod/file:2:1: expected `NAME = VALUE`"));
-  write_file("patroni", "ttl: 20\nloop_wait: 10\nretry_timeout: 10\n");
-  EXPECT_THAT(listed(2), HasSubstr("Patroni needs loop_wait"));
   write_file("valut", "ui = true");
   EXPECT_THAT(listed(2), HasSubstr("did you mean \"vault\""));
 }

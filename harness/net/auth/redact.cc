@@ -163,7 +163,15 @@ std::string redact_credentials(std::string_view line) {
 }
 
 bool has_literal_credential(std::string_view line) {
-  return std::ranges::any_of(credentials_in(line), [line](const Hidden& hidden) { return is_literal(line, hidden); });
+  return !literal_credentials(line).empty();
+}
+
+std::vector<std::string> literal_credentials(std::string_view line) {
+  std::vector<std::string> found;
+  for (const Hidden& hidden : credentials_in(line)) {
+    if (is_literal(line, hidden)) found.emplace_back(line.substr(hidden.begin, hidden.end - hidden.begin));
+  }
+  return found;
 }
 
 }  // namespace chamber

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace chamber {
 
@@ -14,5 +15,6 @@ inline constexpr std::string_view kRedacted = "‹redacted›";
 
 // Whether a line of a shell script spells out such a credential. A variable, a file or a template is none.
 [[nodiscard]] bool has_literal_credential(std::string_view line);
+[[nodiscard]] std::vector<std::string> literal_credentials(std::string_view line);
 
 }  // namespace chamber

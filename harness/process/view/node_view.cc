@@ -58,13 +58,12 @@ class NodeView {
     }
   }
 
-  Result<void> build(const std::vector<std::string>& replacements) {
+  Result<void> build(const std::vector<HostPath>& host_paths) {
     CHAMBER_CHECK(enter_empty_root());
     for (const char* const tree : kSystemTrees) CHAMBER_CHECK(add_system(tree));
     CHAMBER_CHECK(cover("/cell/nodes"));
     CHAMBER_CHECK(bind("/proc", "/proc"));
     CHAMBER_CHECK(bind(folder_, "/node"));
-    for (const std::string& file : replacements) CHAMBER_CHECK(replace_program(folder_ / file));
     CHAMBER_CHECK(cover(kTmpOfNodes));
     CHAMBER_CHECK(add_tmp("of-" + folder_.filename().string(), "/tmp"));
     CHAMBER_CHECK(add_tmp("shared", kSharedTmp));
@@ -78,25 +77,28 @@ class NodeView {
     }
     if (umount2(kOldRoot, MNT_DETACH) != 0 || rmdir(kOldRoot) != 0) return fail_errno(errno, "leaving the cell's root");
     for (const fs::path& own : covers_) CHAMBER_CHECK(make_read_only(own, 0));
-    return make_read_only("/", 0);
+    // Only now can no path lead to anything of the machine that is writable.
+    return host_paths.empty() ? make_read_only("/", 0) : make_host_paths(host_paths);
   }
 
  private:
   static fs::path outside(const fs::path& path) { return kOldRoot / path.relative_path(); }
 
+  // The root is among the cell's files, so their size limit holds for it.
   static Result<void> enter_empty_root() {
     const std::string old_root = std::string(kNewRoot) + kOldRoot;
-    if (unshare(CLONE_NEWNS) != 0 || mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) != 0 ||
-        mount("tmpfs", kNewRoot, "tmpfs", MS_NOSUID | MS_NODEV, "mode=0755") != 0 ||
-        mkdir(old_root.c_str(), 0700) != 0 || syscall(SYS_pivot_root, kNewRoot, old_root.c_str()) != 0 ||
-        chdir("/") != 0)
+    std::string root = fmt::format("{}/root-XXXXXX", kTmpOfNodes);
+    if (mkdtemp(root.data()) == nullptr || chmod(root.c_str(), 0755) != 0 || unshare(CLONE_NEWNS) != 0 ||
+        mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) != 0 ||
+        mount(root.c_str(), kNewRoot, nullptr, MS_BIND, nullptr) != 0 || mkdir(old_root.c_str(), 0700) != 0 ||
+        syscall(SYS_pivot_root, kNewRoot, old_root.c_str()) != 0 || chdir("/") != 0)
       return fail_errno(errno, "making a mount namespace");
     return {};
   }
 
   static Result<void> make_read_only(const fs::path& path, unsigned flags) {
     mount_attr attributes{};
-    attributes.attr_set = MOUNT_ATTR_RDONLY;
+    attributes.attr_set = MOUNT_ATTR_RDONLY | MOUNT_ATTR_NOSUID;
     if (mount_setattr(AT_FDCWD, path.c_str(), flags, &attributes, sizeof attributes) == 0) return {};
     return fail_errno(errno, "a cell needs Linux 5.12 or later to protect this machine: making {} read-only",
                       path.string());
@@ -159,15 +161,6 @@ class NodeView {
     std::error_code missing;
     if (fs::is_symlink(outside(tree), missing)) return link(tree, fs::read_symlink(outside(tree), missing));
     return fs::is_directory(outside(tree), missing) ? bind_read_only(tree) : Result<void>();
-  }
-
-  Result<void> replace_program(const fs::path& file) {
-    for (const char* const directory : {"/usr/bin", "/usr/sbin", "/bin", "/sbin"}) {
-      const fs::path program = directory / file.filename();
-      if (std::error_code missing; fs::is_regular_file(fs::symlink_status(program, missing)))
-        CHAMBER_CHECK(bind(file, program));
-    }
-    return {};
   }
 
   Result<void> add_tmp(const std::string& name, const fs::path& place) {
@@ -247,12 +240,12 @@ bool is_of_system(const fs::path& path) {
 }
 
 Result<Fd> make_node_view(const fs::path& folder, const std::vector<std::string>& shown,
-                          const std::vector<std::string>& replacements) {
+                          const std::vector<HostPath>& host_paths) {
   Result<Fd> made = fail(ErrorKind::kHarness, "not run");
   // A thread of its own: unshare(2) moves the calling thread, and it must not come back.
   std::thread([&] {
     made = [&]() -> Result<Fd> {
-      CHAMBER_CHECK(NodeView(folder, shown).build(replacements));
+      CHAMBER_CHECK(NodeView(folder, shown).build(host_paths));
       Fd mounts(open("/proc/thread-self/ns/mnt", O_RDONLY | O_CLOEXEC));
       if (!mounts.valid()) return fail_errno(errno, "opening the mount namespace");
       return mounts;
@@ -261,7 +254,9 @@ Result<Fd> make_node_view(const fs::path& folder, const std::vector<std::string>
   return std::move(made).context("setting up the mounts of " + folder.filename().string());
 }
 
-std::string advice_on_hidden_path(std::string_view output, const std::vector<std::string>& shown) {
+std::string advice_on_hidden_path(std::string_view output, std::vector<std::string> shown,
+                                  const std::vector<HostPath>& host_paths) {
+  for (const HostPath& own : host_paths) shown.push_back(own.path);
   constexpr std::size_t kMostBytes = 4096;
   constexpr std::string_view kAround = " \t\r\n'\"`:,;()[]=\xE2\x80\x98\x99";  // with the quotes of coreutils
   const fs::path home = users_home();

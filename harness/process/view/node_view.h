@@ -1,6 +1,7 @@
 // What the processes of a node see of the machine: its system directories and the paths that the node names, all
 // read-only. Everything else is absent, also the sockets in /run and /var, which a read-only mount would not close.
-// They can write to their own /node and /tmp, and to the /tmp/steps and /dev/shm of the cell.
+// They can write to their own /node and /tmp, and to the /tmp/steps and /dev/shm of the cell. A node with host paths
+// also has a root directory of its own to write to.
 #pragma once
 
 #include <filesystem>
@@ -10,6 +11,7 @@
 
 #include "harness/base/fd.h"
 #include "harness/base/result.h"
+#include "harness/process/view/host_path.h"
 
 namespace chamber {
 
@@ -30,12 +32,13 @@ inline constexpr const char* kHiddenHomesVariable = "CHAMBER_HIDDEN_HOMES";
 
 // In a cell: a mount namespace in which /node is `folder`. The `shown` files and directories are at their own paths,
 // because a virtual environment works only there. One that contains the user's home is shown without it. kInput when
-// the service user may not read one. Each of the `replacements`, a file in `folder`, covers the program of its name.
+// the service user may not read one.
 Result<Fd> make_node_view(const std::filesystem::path& folder, const std::vector<std::string>& shown,
-                          const std::vector<std::string>& replacements = {});
+                          const std::vector<HostPath>& host_paths = {});
 
 // In a cell: a line that says how to show the first hidden path that this output names. Or one that names the
 // limit of the cell's files, if the output shows that it was reached. Otherwise empty.
-[[nodiscard]] std::string advice_on_hidden_path(std::string_view output, const std::vector<std::string>& shown);
+[[nodiscard]] std::string advice_on_hidden_path(std::string_view output, std::vector<std::string> shown,
+                                                const std::vector<HostPath>& host_paths = {});
 
 }  // namespace chamber

@@ -128,8 +128,8 @@ class KindCell final : public OwnedCell {
   KindCell(const KindCell&) = delete;
   KindCell& operator=(const KindCell&) = delete;
 
-  Result<void> create(int kubernetes_nodes, int zones, bool for_others, const std::vector<std::string>& own_images,
-                      const CellEvent& on_event) {
+  Result<void> create(int kubernetes_nodes, int zones, bool for_others, bool is_isolated,
+                      const std::vector<std::string>& own_images, const CellEvent& on_event) {
     nodes_ = kubernetes_nodes;
     zones_ = zones;
     ports_ = CHAMBER_TRY(keep({{"do", "create"},
@@ -137,6 +137,7 @@ class KindCell final : public OwnedCell {
                                {"nodes", nodes_},
                                {"zones", zones_},
                                {"for_others", for_others},
+                               {"isolated", is_isolated},
                                {"own_images", own_images}},
                               on_event))
                  .at("ports");
@@ -331,8 +332,8 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   auto cell =
       std::make_unique<KindCell>(std::move(folder), std::move(ours), std::move(process), images, request.stop_timeout);
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
-                             platform ? platform->fill_in.zones : stack.kubernetes_zones, plan.has_value(), own_images,
-                             on_event));
+                             platform ? platform->fill_in.zones : stack.kubernetes_zones, plan.has_value(),
+                             !plan && !stack.team.files.empty(), own_images, on_event));
   if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, stack, on_event));
   if (platform) cell->reword_warnings(request.advice);
   if (built_in) CHAMBER_CHECK(cell->install(*built_in, *plan, stack, on_event));

@@ -1,0 +1,142 @@
+// A team's own configuration files, read by the real servers in local cells.
+#include <fmt/format.h>
+
+#include "harness/cli/services/test_project.h"
+
+namespace chamber::test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr const char* kPatroni = R"(scope: main
+name: db1
+restapi: {listen: '10.0.3.11:8009', authentication: {username: api, password: MARKERapi12345}}
+etcd3: {hosts: '10.0.3.21:2379'}
+bootstrap:
+  dcs:
+    ttl: 20
+    loop_wait: 1
+    retry_timeout: 3
+    synchronous_mode: on
+    postgresql:
+      parameters: {work_mem: 7MB, archive_mode: on, archive_command: 'PGPASSWORD=MARKERarch12345 /opt/archive %p'}
+postgresql:
+  listen: 10.0.3.11:5442
+  data_dir: /var/lib/postgresql/main
+  authentication: {superuser: {username: postgres, password: MARKERsuper12345}}
+)";
+constexpr const char* kHaproxy = R"(defaults
+  timeout connect 4s
+  timeout client 30m
+  timeout server 30m
+listen stats
+  mode http
+  bind *:80
+  stats uri /
+  stats auth admin:MARKERstats12345
+listen rw
+  bind 10.0.3.5:5000
+  option httpchk OPTIONS /primary
+  default-server inter 500 fall 2 rise 1 on-marked-down shutdown-sessions
+  server db1 10.0.3.11:5442 check port 8009
+)";
+constexpr const char* kPgbouncer = R"([databases]
+shop = host=127.0.0.1 port=5442 password=MARKERpool12345
+[pgbouncer]
+listen_port = 6543
+pool_mode = transaction
+server_login_retry = 1
+)";
+constexpr const char* kListener = "listener \"tcp\" {\n address = \"10.0.0.1:8300\"\n tls_disable = 1\n}\n";
+
+class TeamFilesTest : public ProjectTest {
+ protected:
+  Ended run_with(const std::string& environment, const std::string& stack, const std::string& workload,
+                 const std::string& steps) {
+    add_file(".chamber/matrix/environments.yaml",
+             fmt::format("default: live\nenvironments:\n  live: {{about: Ours., {}}}\n", environment));
+    add_scenario("ours", fmt::format("stack: {{{0}}}\nload: [{{workload: {1}, rate: 10/s}}]\nsettle: 0s\n"
+                                     "checks: [{{outage: {1}, at_most: 60s}}]\nsteps:\n{2}",
+                                     stack, workload, steps));
+    return run("ours");
+  }
+};
+
+TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
+  add_file("patroni.yml", kPatroni);
+  add_file("haproxy.cfg", kHaproxy);
+  add_file("pgbouncer.ini", kPgbouncer);
+  add_file("archive", "#!/bin/sh\nTOKEN=MARKERcopy12345\necho $TOKEN $PGPASSWORD | tee /var/log/archived\n");
+  const Ended ended = run_with(
+      "files: {patroni: patroni.yml, haproxy: haproxy.cfg, pgbouncer: pgbouncer.ini}, "
+      "copy: {postgres: {/opt/archive: archive}}, hosts: {db.example.com: loadbalancer-0}",
+      "postgres: 2, pooler: 1", "pooler.append", R"sh(
+- on: postgres.primary
+  run: |
+    [ "$(psql -h db.example.com -p 5000 -Atc 'show work_mem')" = 7MB ]
+    psql -c 'select pg_switch_wal()'
+    until cat /var/log/archived; do sleep 0.1; done
+    cat /var/lib/postgresql/main/PG_VERSION /etc/patroni/patroni.yml
+    /usr/local/bin/patronictl -c /etc/patroni/patroni.yml switchover main --force
+- {on: loadbalancer-0, run: cat /etc/haproxy/haproxy.cfg}
+- {run: 'until psql -h pooler-0 -p 6543 -c "create table after ()"; do sleep 0.2; done'}
+)sh");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  EXPECT_THAT(ended.out + ended.err, Not(HasSubstr("MARKER")));
+  for (const auto& file : fs::recursive_directory_iterator(last_run()))
+    EXPECT_FALSE(file.is_regular_file() && text_of(file).contains("MARKER")) << file.path();
+  add_file("haproxy.cfg", std::string(kHaproxy) + "  retries 1\n");
+  EXPECT_THAT(chamber({"replay", last_run()}).err, HasSubstr("haproxy.cfg"));
+}
+
+TEST_F(TeamFilesTest, VaultMergesADirectoryAndRunsEachStorage) {
+  add_file("vault.d/listener.hcl", kListener);
+  add_file("vault.d/ttl.json", R"({"max_lease_ttl": "900h"})");
+  for (const std::string storage : {"raft", "file", "postgresql", "s3"}) {
+    add_file("vault.d/storage.hcl", fmt::format("storage \"{}\" {{ path = \"/opt/vault/data\" }}\n", storage));
+    const Ended ended = run_with("files: {vault: vault.d}", "vault: 1", "vault.register", fmt::format(R"(
+- run: |
+    [ $VAULT_ADDR != ${{VAULT_ADDR#http://*:8300}} ]
+    vault status | grep -E 'Storage Type +{}'
+    vault read sys/mounts/secret/tune | grep 900h
+)",
+                                                                                                      storage));
+    EXPECT_EQ(ended.code, 0) << storage << ended.out << ended.err;
+  }
+}
+
+TEST_F(TeamFilesTest, AFileThatTheServerRefusesIsAMistakeInItsWords) {
+  for (const auto& [kind, text, stack, workload] : std::vector<std::array<std::string, 4>>{
+           {"vault", "max_lease_ttl = \"mistyped\"", "vault: 1", "vault.register"},
+           {"postgresql", "work_mem = mistyped", "postgres: 1", "postgres.append"},
+           {"haproxy", std::string(kHaproxy) + "  mistyped 1\n", "postgres: 1", "postgres.append"},
+           {"pgbouncer", std::string(kPgbouncer) + "mistyped = 1\n", "postgres: 1, pooler: 1", "pooler.append"}}) {
+    add_file("theirs", text);
+    const Ended ended = run_with(fmt::format("files: {{{}: theirs}}", kind), stack, workload, "- {run: 'true'}");
+    EXPECT_EQ(ended.code, 2) << kind << ended.err;
+    EXPECT_THAT(ended.out + ended.err, HasSubstr("mistyped")) << kind;
+  }
+}
+
+TEST_F(TeamFilesTest, WhatANodeWritesStaysInIt) {
+  add_file("vault.hcl", kListener);
+  add_file("motd", "ours\n");
+  const std::string before = text_of("/etc/issue");
+  const Ended ended =
+      run_with("files: {vault: vault.hcl}, copy: {vault: {/etc/issue: motd}}", "vault: 1", "vault.register", R"(
+- on: vault-0
+  run: |
+    grep ours /etc/issue
+    mkdir -p {/etc,/opt,/srv,/var/lib,/usr/local/bin,}/chamber-test
+    if test -w /etc/debian_version || touch /usr/lib/chamber-test; then exit 1; fi
+- {run: test ! -e /etc/chamber-test}
+)");
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  EXPECT_EQ(text_of("/etc/issue"), before);
+  for (const fs::path directory : {"/etc", "/opt", "/srv", "/var/lib", "/usr/local/bin", "/"})
+    EXPECT_FALSE(fs::exists(directory / "chamber-test")) << directory;
+}
+
+}  // namespace
+}  // namespace chamber::test
