@@ -36,7 +36,7 @@ class Language:
         stack = next(form for form in schema["properties"]["stack"]["anyOf"] if form.get("type") == "object")["properties"]
         self.components = {
             name: next(form for form in entry["anyOf"] if form.get("type") == "object")
-            for name, entry in stack.items() if name not in ("profile", "versions", "tuning", "kubernetes")}
+            for name, entry in stack.items() if name not in ("profile", "versions", "tuning", "kubernetes", "own_files")}
 
     def entries(self, key: str, named_by: str) -> dict[str, Schema]:
         return {entry["properties"][named_by]["const"]: entry for entry in self.schema["properties"][key]["items"]["oneOf"]}

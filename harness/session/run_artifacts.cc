@@ -116,7 +116,9 @@ RunRecord record_of(const ArtifactRequest& request) {
     for (const Component::LiveSetting& live : component->live_settings()) {
       std::erase_if(record.changed_defaults,
                     [&](const auto& one) { return one.server == live.server && one.setting == live.name; });
-      record.changed_defaults.push_back({live.server, live.name, live.value, live.upstream, live.remark});
+      if (live.value == live.upstream && live.remark.empty()) continue;
+      record.changed_defaults.push_back({live.server, live.name, live.value, live.upstream,
+                                         live.remark.empty() ? "as the server runs with your files" : live.remark});
     }
   }
   record.bring_up = bring_up_of(request.platform.timings());

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <set>
 
 #include "chaos/faults/api_faults.h"
@@ -46,6 +47,16 @@ void add_api_evidence(const History& history, const FaultRecord& fault, const la
     if (note.at == fault.removal() && note.subject.starts_with(kApiPacketsNote))
       made.api_packets[note.subject.substr(kApiPacketsNote.size())] = std::strtoull(note.detail.c_str(), nullptr, 10);
   }
+}
+
+// A team's own files give other names to what a server logs. Known texts get its name of a backend, and its lines get
+// the names of the nodes.
+std::string with_common_names(const std::string& line, const language::Plan& plan) {
+  if (!plan.stack.own_files) return line;
+  for (const auto& [from, to] : plan.stack.own_files->log_texts | std::views::reverse) {
+    if (line.contains(from)) return text::replaced(line, from, to);
+  }
+  return line;
 }
 
 // For example, no node had the role of its target.
@@ -187,9 +198,7 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
     if (std::ranges::any_of(run.faults, &RunEvidence::Fault::hits_api))
       run.api_symptoms[component.name] = CHAMBER_TRY(api_symptoms_of(component.name, source));
     for (FailoverSteps& steps : run.failovers.at(component.name)) {
-      for (const auto& [known, theirs] : run.plan.stack.own_files.value_or(TeamHosts()).log_texts) {
-        for (std::string& line : steps.routed.logs) line = text::replaced(line, known, theirs);
-      }
+      for (std::string& line : steps.routed.logs) line = with_common_names(line, run.plan);
       for (const GovernedStep* step : steps.governed_steps()) {
         run.settings[step->setting] =
             run.is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);
@@ -198,7 +207,9 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   }
 
   const double until_s = seconds(history.complete_until - history.origin);
-  add_log_lines(find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run)), run);
+  auto lines = find_log_lines(folder, record, history.origin_wall, until_s, texts_of_steps(run));
+  for (auto& line : lines) line.text = with_common_names(line.text, run.plan);
+  add_log_lines(std::move(lines), run);
   return run;
 }
 

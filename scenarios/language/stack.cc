@@ -389,7 +389,7 @@ Shape<TeamHosts> own_files_shape() {
     mistakes.add(node.source, hosts.error().message());
     return std::nullopt;
   };
-  return {"a map of files", Json{{"type", "object"}}, read,
+  return {"a map of files", Json{{"type", "object"}, {"additionalProperties", true}}, read,
           [](const TeamHosts& hosts) { return Json(chamber::to_json(hosts)); }};
 }
 

@@ -91,7 +91,7 @@ TEST(CellStack, CarriesATeamsAlertRulesFromBesideTheScenario) {
   const std::string scenario = (folder / "a.yaml").string();
   const auto stack = cell("{vault: 1, metrics: {nodes: 1, rules: ours.yml}}", scenario);
   ASSERT_TRUE(stack) << stack.error().message();
-  EXPECT_EQ(stack->settings<MetricsSettings>().rules, "groups: []\r\n");
+  EXPECT_EQ(stack->settings<MetricsSettings>().rules, std::string("groups: []\r\n") + MetricsSettings::kRuleFileEnd);
 
   const auto missing = cell("{vault: 1, metrics: {nodes: 1, rules: theirs.yml}}", scenario);
   ASSERT_FALSE(missing);

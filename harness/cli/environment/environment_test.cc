@@ -141,14 +141,28 @@ TEST_F(TeamEnvironment, EachPlaceBeatsTheOneBeforeIt) {
 }
 
 TEST_F(TeamEnvironment, AKeyThatChangesBehaviourIsNeverCalledReplaced) {
-  for (const auto& [kind, text] :
-       {std::pair("patroni", "postgresql: {parameters: {synchronous_standby_names: 'db2'}}"),
-        std::pair("patroni", "scope: a\nwatchdog: {mode: required}"),
-        std::pair("minio", "MINIO_OPTS=\"--address :9000 --idle-timeout 5s\""),
-        std::pair("zitadel", "Database: {postgres: {Options: -c statement_timeout=1s}}")}) {
+  for (const auto& [kind, text] : {std::pair("patroni", "postgresql: {parameters: {synchronous_standby_names: 'db2'}}"),
+                                   std::pair("patroni", "scope: a\nwatchdog: {mode: required}"),
+                                   std::pair("minio", "MINIO_OPTS=\"--address :9000 --idle-timeout 5s\""),
+                                   std::pair("zitadel", "Database: {postgres: {Options: -c statement_timeout=1s}}")}) {
     write_file(kind, text);
     EXPECT_THAT(listed(2), HasSubstr("not supported")) << text;
   }
+}
+
+TEST_F(TeamEnvironment, AKeyThatIsNotInForceIsNotCalledAsWritten) {
+  for (const auto& [kind, text] : {std::pair("postgresql", "max_connections = 7"),
+                                   std::pair("patroni", "{scope: a, postgresql: {parameters: {wal_level: logical}}}"),
+                                   std::pair("patroni", "postgresql: {parameters: {ssl: off}}")}) {
+    write_file(kind, text);
+    EXPECT_THAT(listed(), ContainsRegex("\nreplaced +[a-z.]*(max_connections|wal_level|ssl) ")) << text;
+  }
+}
+
+TEST_F(TeamEnvironment, AHealthCheckThatMissesTheTeamsPatroniIsRefused) {
+  write("prod/haproxy", "listen a\nbind :5000\noption httpchk\nserver a 10.0.0.1:5432 check port 8008\n");
+  write_file("haproxy: prod/haproxy, patroni", "restapi: {listen: ':8009'}");
+  EXPECT_THAT(listed(2), HasSubstr("prod/haproxy:4:1: this health check cannot pass"));
 }
 
 TEST_F(TeamEnvironment, AMatrixWithoutTheAxisUsesTheDefault) {
@@ -212,7 +226,7 @@ TEST_F(TeamEnvironment, NoSecretOrOtherHostOfAFileReachesAPlan) {
             "as written +postgresql.parameters.work_mem"},
            {"postgresql",
             "primary_conninfo = 'password=hunter2'\napp.jwt_secret 'hunter2'\ncron.host = hunter2\nWork_Mem='7MB' # a",
-            "as written +Work_Mem"},
+            "as written +work_mem"},
            {"zitadel",
             "Database: {postgres: {Host: hunter2, MaxOpenConns: 33, User: {Password: hunter2}}}\nA: {ClientSecret: "
             "hunter2, B: 'https://hunter2'}",

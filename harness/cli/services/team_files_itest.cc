@@ -39,10 +39,12 @@ listen rw
   bind 10.0.3.5:5000
   option httpchk OPTIONS /primary
   default-server inter 500 fall 2 rise 1 on-marked-down shutdown-sessions
+  tcp-request connection reject if !{ src 10.0.0.0/8 }
+  use-server db1 if { srv_is_up(db1) }
   server db1 10.0.3.11:5442 check port 8009
 )";
 constexpr const char* kPgbouncer = R"([databases]
-shop = host=127.0.0.1 port=5442 password=MARKERpool12345
+shop = host=127.0.0.1 port=5442 password='it''s MARKERpool12345'
 [pgbouncer]
 listen_port = 6543
 pool_mode = transaction
@@ -79,7 +81,11 @@ TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
     until cat /var/log/archived; do sleep 0.1; done
     cat /var/lib/postgresql/main/PG_VERSION /etc/patroni/patroni.yml
     /usr/local/bin/patronictl -c /etc/patroni/patroni.yml switchover main --force
-- {on: loadbalancer-0, run: cat /etc/haproxy/haproxy.cfg}
+- on: loadbalancer-0
+  run: |
+    cat /etc/haproxy/haproxy.cfg
+    sed -i '$a mistyped' /etc/haproxy/haproxy.cfg
+    if systemctl reload haproxy; then exit 1; fi
 - {run: 'until psql -h pooler-0 -p 6543 -c "create table after ()"; do sleep 0.2; done'}
 )sh");
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
@@ -94,14 +100,16 @@ TEST_F(TeamFilesTest, VaultMergesADirectoryAndRunsEachStorage) {
   add_file("vault.d/listener.hcl", kListener);
   add_file("vault.d/ttl.json", R"({"max_lease_ttl": "900h"})");
   for (const std::string storage : {"raft", "file", "postgresql", "s3"}) {
-    add_file("vault.d/storage.hcl", fmt::format("storage \"{}\" {{ path = \"/opt/vault/data\" }}\n", storage));
-    const Ended ended = run_with("files: {vault: vault.d}", "vault: 1", "vault.register", fmt::format(R"(
+    add_file("vault.d/storage.hcl",
+             fmt::format(R"(storage "{}" {{ path = "{}" }})", storage, storage == "s3" ? "vault" : "/opt/vault/data"));
+    const Ended ended = run_with("files: {vault: vault.d}", "vault: 1", "vault.register",
+                                 fmt::format(R"(
 - run: |
-    [ $VAULT_ADDR != ${{VAULT_ADDR#http://*:8300}} ]
+    [[ $VAULT_ADDR == http://*:8300 ]]
     vault status | grep -E 'Storage Type +{}'
     vault read sys/mounts/secret/tune | grep 900h
 )",
-                                                                                                      storage));
+                                             storage));
     EXPECT_EQ(ended.code, 0) << storage << ended.out << ended.err;
   }
 }
@@ -115,7 +123,7 @@ TEST_F(TeamFilesTest, AFileThatTheServerRefusesIsAMistakeInItsWords) {
     add_file("theirs", text);
     const Ended ended = run_with(fmt::format("files: {{{}: theirs}}", kind), stack, workload, "- {run: 'true'}");
     EXPECT_EQ(ended.code, 2) << kind << ended.err;
-    EXPECT_THAT(ended.out + ended.err, HasSubstr("mistyped")) << kind;
+    EXPECT_THAT(ended.out + ended.err, HasSubstr("mistype")) << kind;
   }
 }
 
