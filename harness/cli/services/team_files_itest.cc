@@ -23,7 +23,7 @@ bootstrap:
       parameters: {work_mem: 7MB, archive_mode: on, archive_command: 'PGPASSWORD=MARKERarch12345 /opt/archive %p'}
 postgresql:
   listen: 10.0.3.11:5442
-  data_dir: /var/lib/postgresql/main
+  data_dir: /data/patroni
   authentication: {superuser: {username: postgres, password: MARKERsuper12345}}
 )";
 constexpr const char* kHaproxy = R"(defaults
@@ -79,7 +79,7 @@ TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
     [ "$(psql -h db.example.com -p 5000 -Atc 'show work_mem')" = 7MB ]
     psql -c 'select pg_switch_wal()'
     until cat /var/log/archived; do sleep 0.1; done
-    cat /var/lib/postgresql/main/PG_VERSION /etc/patroni/patroni.yml
+    cat /data/patroni/PG_VERSION /etc/patroni/patroni.yml
     /usr/local/bin/patronictl -c /etc/patroni/patroni.yml switchover main --force
 - on: loadbalancer-0
   run: |
