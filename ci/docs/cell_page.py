@@ -24,17 +24,17 @@ A Vault Agent rewrites the files that it renders into `secrets/`. The data is in
 
 ## With your files
 
-With an [environment's files](../use-your-production-settings.md#your-files), the nodes of a `local` cell differ from the tables below:
+With an [environment's files](../use-your-production-settings.md#your-files), a node of a `local` cell has these too:
 
-| Your file or script names | The node has |
-|---|---|
-| a name under `hosts` | that name in its resolver and its certificate. An address under `hosts` works only in the files and with `ssh`. |
-| a port, TLS or none, a scope, a stanza | just that. chamber's clients and variables follow. etcd stays the cell's. |
-| a data directory, a log file, a certificate | that path. `/node/data` and `/node/config` lead to the same files. |
-| the configuration | `/etc/vault.d/vault.hcl`, `/etc/patroni/patroni.yml`, `/etc/haproxy/haproxy.cfg`, `/etc/pgbouncer/pgbouncer.ini` and `/etc/pgbackrest/pgbackrest.conf` |
-| a file under `copy` | that file, on each node of the component |
+- The names under `hosts`, in its resolver and its certificate. An address there works only in the files and with `ssh`.
+- Your ports, TLS or none, scope and stanza. chamber's clients and variables follow. etcd stays the cell's.
+- Your data directories, log files and certificates. `/node/data` and `/node/config` lead to the same files.
+- The configuration at `/etc/vault.d/vault.hcl`, `/etc/patroni/patroni.yml`, `/etc/haproxy/haproxy.cfg`,
+  `/etc/pgbouncer/pgbouncer.ini` and `/etc/pgbackrest/pgbackrest.conf`. The server reads it there.
+- The files under `copy` for its component.
 
-A cell with files or commands has its programs in `/usr/bin` and `/usr/local/bin` too. Each node may create files in `/etc`, `/opt`, `/srv`, `/var`, `/usr/local` and new top directories. They end with the cell.
+A cell with files or commands has its programs in `/usr/bin` and `/usr/local/bin` too.
+Each node may create files in `/etc`, `/opt`, `/srv`, `/var`, `/usr/local` and new top directories. They end with the cell.
 """
 
 

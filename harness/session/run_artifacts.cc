@@ -121,6 +121,8 @@ RunRecord record_of(const ArtifactRequest& request) {
                                          live.remark.empty() ? "as the server runs with your files" : live.remark});
     }
   }
+  if (request.platform.substrate().pods() != nullptr && !request.platform.stack().team.files.empty())
+    record.changed_defaults.push_back({"Your files", "paths", "the cell's", "yours", "commands that name a path"});
   record.bring_up = bring_up_of(request.platform.timings());
   for (const FaultOutcome& fault : request.outcome.faults) {
     record.faults.push_back({fault.name, fault.resolved, fault.proof, seconds(fault.time_to_live)});

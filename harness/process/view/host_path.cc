@@ -153,10 +153,10 @@ class OwnRoot {
 
 }  // namespace
 
-bool can_be_host_path(const std::string& written) {
-  const fs::path path = fs::path(written).lexically_normal();
-  return path.is_absolute() && path.has_relative_path() && !written.contains('\0') && !is_of_kernel(path) &&
-         !is_within(path, "/cell") && !is_within(path, "/node") && !is_within(path, kMachineTrees);
+bool can_be_host_path(const std::string& path) {
+  const fs::path normal = fs::path(path).lexically_normal();
+  return normal.is_absolute() && normal.has_relative_path() && !path.contains('\0') && !is_of_kernel(normal) &&
+         !is_within(normal, "/cell") && !is_within(normal, "/node") && !is_within(normal, kMachineTrees);
 }
 
 Result<void> make_host_paths(std::vector<HostPath> paths) {
