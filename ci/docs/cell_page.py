@@ -70,7 +70,8 @@ def node_rows(cell: Cell) -> list[list[str]]:
         sockets = [line.split() for line in cell.lines("cat /proc/net/tcp /proc/net/tcp6", node)]
         ports = [str(int(one[1].split(":")[1], 16)) for one in sockets if one[3] == "0A" and set(one[1].split(":")[0]) == {"0"}]
         files = cell.lines("find * -type f ! -path 'data/*' ! -path 'run/*' ! -path 'operator/*'", node)
-        rows.append([f"`{node}`", code([unit.split(".")[0] for unit in units]), code(ports), code(own[1:]), code(files)])
+        names_of_units = [unit.split(".")[0].strip() for unit in units if ".service" in unit]
+        rows.append([f"`{node}`", code(names_of_units), code(ports), code(own[1:]), code(files)])
     return sorted(rows)
 
 
