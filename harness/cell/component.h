@@ -99,7 +99,10 @@ class Component {
   // Whether the node does its work now. It only observes. The text says what was seen, and is empty for a node that
   // cannot be asked. kInput and kHarness mean that chamber could not find out.
   virtual Result<std::string> examine(const std::string& /*node*/, Deadline /*deadline*/) { return ""; }
-  // The same for the helper processes that it runs in a node of any component.
+  // For a report, while requests fail or wait: what the node's server is doing. It changes nothing, and returns by the
+  // deadline. Empty if it has nothing to say.
+  virtual Result<std::string> state_of(const std::string& /*node*/, Deadline /*deadline*/) { return ""; }
+  // The same as examine() for the helper processes that it runs in a node of any component.
   virtual Result<void> examine_helpers(const NodeSpec& /*node*/) { return {}; }
   // Of the node's processes that the component itself restarts when they exit.
   [[nodiscard]] virtual std::vector<Restarts> restarts_in(const std::string& /*node*/) const { return {}; }

@@ -159,8 +159,8 @@ std::span<const CheckKind> check_kinds() {
 }
 
 bool is_on_timeline(const Event& note) {
-  constexpr std::array kForReports{kComponentOfLoad,  kCrashWatchNote,  kFaultNote,
-                                   kFirstFailureNote, kLoggedEventNote, kLogSizesNote};
+  constexpr std::array kForReports{kComponentOfLoad, kCrashWatchNote, kFaultNote,       kFirstFailureNote,
+                                   kLoggedEventNote, kLogSizesNote,   kServerStateNote, kStepOutputNote};
   const auto is_it = [&](std::string_view subject) { return !subject.empty() && note.subject.starts_with(subject); };
   return note.subject != kAlertRuleNote && std::ranges::none_of(kForReports, is_it) &&
          std::ranges::none_of(kCheckKinds, is_it, &CheckKind::note);

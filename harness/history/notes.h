@@ -27,8 +27,10 @@ inline constexpr std::string_view kHealthyNode = "healthy node ";               
 inline constexpr std::string_view kLoggedEventNote = "logged ";                      // an event; detail: the node
 inline constexpr std::string_view kLogPositionNote = "log position of ";             // a component and its node
 inline constexpr std::string_view kReplicasNote = "replicas agree";                  // and a component or workload
-inline constexpr std::string_view kStepNote = "step record";                         // detail: StepNote
-inline constexpr std::string_view kTestRoundNote = "test round ";                    // a test; detail: TestRound
+inline constexpr std::string_view kServerStateNote = "state of ";  // a node; detail: Component::state_of()
+inline constexpr std::string_view kStepOutputNote = "output of ";  // StepNote::title(); detail: one line
+inline constexpr std::string_view kStepNote = "step record";       // detail: StepNote
+inline constexpr std::string_view kTestRoundNote = "test round ";  // a test; detail: TestRound
 
 // A command's `systemctl`. A node follows, and the detail is the unit.
 inline constexpr std::string_view kUnitStoppedNote = "systemctl stopped a unit of ";

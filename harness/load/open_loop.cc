@@ -140,10 +140,10 @@ class OpenLoop::Engine {
   KindProgress kinds_;
   Probes probes_{workload_, options_.probes, recorder_, numbers_};
 
-  std::atomic<std::uint32_t> waiting_ = 0;  // hold a ticket whose time has not come
-  std::atomic<std::uint32_t> coming_ = 0;   // were started or unparked and have no ticket yet
-  std::atomic<bool> starving_ = false;      // the manager was told that fewer than the reserve wait
-  std::atomic<std::uint32_t> in_flight_ = 0;
+  std::atomic<std::uint32_t> waiting_ = 0;                      // hold a ticket whose time has not come
+  std::atomic<std::uint32_t> coming_ = 0;                       // were started or unparked and have no ticket yet
+  std::atomic<bool> starving_ = false;                          // the manager was told that fewer than the reserve wait
+  std::array<std::atomic<std::uint32_t>, 512> in_flight_ = {};  // by the second of their tickets, in a ring
   std::array<std::atomic<std::uint64_t>, 3> outcomes_ = {};
   std::atomic<std::uint64_t> dropped_ = 0;
   std::array<SharedHistogram, 3> latency_;
@@ -376,12 +376,13 @@ OpenLoop::Engine::Due OpenLoop::Engine::await(const Schedule::Ticket& ticket) {
 void OpenLoop::Engine::perform(std::uint32_t number, const Schedule::Ticket& ticket, Client& client, Session& session) {
   const Instant intended = begin_.load() + ticket.at;
   Random random(seed_ + ticket.number);
-  in_flight_.fetch_add(1, std::memory_order_relaxed);
+  auto& in_flight = in_flight_[static_cast<std::size_t>(ticket.at / std::chrono::seconds(1)) % in_flight_.size()];
+  in_flight.fetch_add(1, std::memory_order_relaxed);
   const Invocation invocation = client.next(random);
   FailedCalls failed_calls;
   const Session::Performed performed =
       session.perform(client, invocation, Deadline::in(options_.operation_timeout), intended);
-  in_flight_.fetch_sub(1, std::memory_order_relaxed);
+  in_flight.fetch_sub(1, std::memory_order_relaxed);
   const auto outcome = static_cast<std::size_t>(performed.reply.outcome);
   outcomes_[outcome].fetch_add(1, std::memory_order_relaxed);
   latency_[outcome].add(performed.end - intended, number);
@@ -449,14 +450,25 @@ LoadSummary OpenLoop::Engine::summary(bool stopped) const {
 LoadProgress OpenLoop::Engine::progress() const {
   const std::lock_guard lock(mutex_);
   const Duration since = begun_ ? std::max(Duration::zero(), now() - begin_.load()) : Duration::zero();
+  std::uint32_t in_flight = 0;
+  std::size_t oldest = 0;
+  // From the next second on, in which a ticket may have begun meanwhile.
+  const std::size_t next = static_cast<std::size_t>(since / std::chrono::seconds(1)) + 1 + in_flight_.size();
+  for (std::size_t age = 0; age < in_flight_.size(); ++age) {
+    const std::uint32_t count = in_flight_.at((next - age) % in_flight_.size()).load();
+    in_flight += count;
+    if (count > 0 && age > 1) oldest = age - 2;
+  }
   return {.counts = counts(),
-          .in_flight = in_flight_.load(),
+          .in_flight = in_flight,
           .workers = alive_,
           .rate = window_rate_,
           .p99 = window_p99_,
           .rate_wanted = begun_ ? schedule_.rate_at(since) : 0,
           .since_begin = since,
-          .probes_fail = probes_.are_failing()};
+          .probes_fail = probes_.are_failing(),
+          .last_failure = std::max(last_failure_.load(), probes_.last_failure()),
+          .longest_wait = std::chrono::seconds(oldest)};
 }
 
 Histogram LoadSummary::latency() const {

@@ -65,6 +65,8 @@ struct LoadProgress {
   double rate_wanted = 0;     // by the schedule, now
   Duration since_begin = {};  //
   bool probes_fail = false;
+  Instant last_failure = {};   // of an operation or a probe
+  Duration longest_wait = {};  // of the operations in flight: a lower bound, in whole seconds
 };
 
 struct LoadSummary {

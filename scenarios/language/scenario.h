@@ -39,15 +39,15 @@ struct SetupEntry {
 
 // The event that starts or ends a fault: see events/trigger.h.
 struct Trigger {
-  enum class Kind : std::uint8_t { kNamed, kLog, kRole, kStartOf, kEndOf, kRecoveryFrom };
+  enum class Kind : std::uint8_t { kNamed, kLog, kRole, kStartOf, kEndOf, kRecoveryFrom, kServed };
 
   Kind kind = Kind::kNamed;
-  std::string subject = {};            // an EventSpec's name, a log text, a role, or another fault's `as`
+  std::string subject = {};            // an EventSpec's name, a log text, a role, another fault's `as`, or a load
   std::optional<std::string> on = {};  // the target whose logs count
   std::optional<Duration> after = {};  // only in `until`
 
   [[nodiscard]] bool reads_logs() const { return kind == Kind::kNamed || kind == Kind::kLog; }
-  [[nodiscard]] bool is_of_fault() const { return !reads_logs() && kind != Kind::kRole; }
+  [[nodiscard]] bool is_of_fault() const { return !reads_logs() && kind != Kind::kRole && kind != Kind::kServed; }
 };
 
 // Of a fault that is written under `steps`: see steps/step_list.h.

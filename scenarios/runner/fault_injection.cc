@@ -2,6 +2,7 @@
 
 #include "chaos/fault.h"
 #include "chaos/faults/start_failure.h"
+#include "fixtures/platform/examination.h"
 #include "harness/base/eventually.h"
 #include "harness/base/text.h"
 #include "harness/check/events/event_notes.h"
@@ -9,6 +10,7 @@
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
 #include "harness/check/run_facts.h"
+#include "harness/history/interventions.h"
 #include "harness/history/notes.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/invariant.h"
@@ -154,6 +156,9 @@ Result<void> FaultInjection::apply(Fault& fault, Random& random) {
                    target_context(context_, cue_.nodes()), random.fork("until"));
     until_->find_nodes();  // before the fault moves a role
   }
+  longest_ = entry_.longest();
+  if (language::lasts_until_served(entry_))
+    longest_ = std::min(longest_, longest_healing_time(request_.platform.components()) + language::kServedAfter);
   // Without `for`, apply() does all the work, which another fault may want to interrupt.
   if (!entry_.length) post(EventBoard::Kind::kStartOf);
   started_ = now();
@@ -164,7 +169,8 @@ Result<void> FaultInjection::apply(Fault& fault, Random& random) {
 }
 
 Instant FaultInjection::latest_end() const {
-  return entry_.within || entry_.follows_steps() ? started_ + entry_.longest() : context_.time_of(entry_.end());
+  return entry_.within || entry_.follows_steps() ? started_ + longest_
+                                                 : context_.time_of(entry_.end() - entry_.longest() + longest_);
 }
 
 bool FaultInjection::wait_for_end(const std::optional<Occurrence>& event) {
@@ -174,7 +180,13 @@ bool FaultInjection::wait_for_end(const std::optional<Occurrence>& event) {
     return true;
   }
   if (!sleep_until(latest_end(), request_.stop)) return false;
-  if (until_) {
+  if (language::lasts_until_served(entry_)) {
+    // That is a result of the test, and no mistake of its own.
+    const std::string text =
+        fmt::format("the service was not back after {}, when chamber ended \"{}\"", human(longest_), subject_);
+    context_.recorder.event(EventKind::kNote, std::string(kInterventionNote) + (*entry_.until)->subject, text);
+    context_.tell(text);
+  } else if (until_) {
     const std::string text = fmt::format("{} to end {}", until_->missed_text(entry_.longest()), subject_);
     context_.recorder.event(EventKind::kNote, kEventMissedNote, text);
     context_.tell(text);

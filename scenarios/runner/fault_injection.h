@@ -80,6 +80,7 @@ class FaultInjection {
   const language::FaultEntry& entry_;
   FaultCue cue_;
   std::optional<EventListener> until_;
+  Duration longest_{};
   Instant started_;
   std::string subject_;
   std::vector<std::string> nodes_;

@@ -322,7 +322,7 @@ void FaultSchedule::post_recoveries(const language::FaultEntry& ended) {
 
 void FaultSchedule::tell(const std::string& text) {
   const std::lock_guard lock(mutex_);
-  request_.progress("fault", text);
+  request_.progress(text.starts_with(fmt::format("{} ", kStepKind)) ? "step" : "fault", text);
 }
 
 void FaultSchedule::show(const std::string& subject, bool is_on) {

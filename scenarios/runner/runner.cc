@@ -7,6 +7,7 @@
 #include <atomic>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <thread>
 
 #include "fixtures/broken/breakages.h"
@@ -41,6 +42,7 @@
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
+#include "scenarios/runner/state_watch.h"
 #include "scenarios/runner/steps/command_rounds.h"
 #include "scenarios/words/words.h"
 
@@ -140,6 +142,7 @@ class Run {
     // What the bring-up wrote has been on the disks for long where the system is in use.
     if (Disks* const disks = request_.platform.substrate().disks()) CHAMBER_CHECK(disks->settle());
     recorder_ = CHAMBER_TRY(Recorder::create(request_.history_file));
+    request_.progress(kClockStarts, "");
     if (steps_) steps_->record_into(*recorder_);
     record_components_of_loads(plan_, *recorder_);
     healing_time_ = longest_healing_time(request_.platform.components());
@@ -190,6 +193,11 @@ class Run {
                                     ? *plan_.name + " until its steps have ended"
                                     : fmt::format("{} for {}", *plan_.name, human(*plan_.duration)));
     }
+    roles.board().watch_loads([this](const std::string& name) {
+      const auto is_it = [&](const Part& part) { return *part.entry->name() == name; };
+      const load::LoadProgress seen = std::ranges::find_if(parts_, is_it)->loop->progress();
+      return seen.longest_wait > Duration::zero() ? now() : seen.last_failure;
+    });
     const double cpu_before = process_cpu_seconds();
     const Duration in_receivers_before = cpu_in_receivers();
     FootprintWatch footprint;
@@ -198,6 +206,8 @@ class Run {
     std::jthread resources;  // the processes of somebody else's platform cannot be seen
     if (request_.guard == nullptr)
       resources = watch_resources(request_.platform.substrate(), *recorder_, *plan_.duration);
+    std::jthread states;  // and it gets no request that its owner has not agreed to
+    if (request_.guard == nullptr) states = watch_states(request_.platform, *recorder_, [this] { return progress(); });
     // A node's recovery can outlast the load.
     const std::jthread events = watch_named_events(request_.platform.substrate(), *recorder_);
     const Instant begin = now();
@@ -226,6 +236,7 @@ class Run {
     live.request_stop();
     live.join();
     resources = {};
+    states = {};
     outcome_.latest_wake = starvation.stop();
     outcome_.footprint = footprint.stop();
     outcome_.exposed = secrets.finish();
@@ -304,6 +315,11 @@ class Run {
       if (!finished) recorder_->event(EventKind::kNote, part.workload->name(), finished.error().message());
       return {};
     });
+  }
+
+  [[nodiscard]] std::vector<load::LoadProgress> progress() const {
+    return parts_ | std::views::transform([](const Part& part) { return part.loop->progress(); }) |
+           std::ranges::to<std::vector>();
   }
 
   void show(const FaultSchedule& faults, Instant begin, const std::stop_token& stop) {

@@ -50,6 +50,9 @@ struct RunOutcome {
 // One line for people: "fault", "kill vault.leader -> vault-0: proven: …". Called from several threads, one at a time.
 using RunProgress = std::function<void(const std::string& what, const std::string& text)>;
 
+// The `what` of the progress at zero of the run's clock. It has no text.
+inline constexpr const char* kClockStarts = "clock";
+
 // How the load goes, once a second, for people.
 struct LiveView {
   struct Workload {

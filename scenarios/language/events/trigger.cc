@@ -23,7 +23,7 @@ std::set<std::string> names_used_by(const FaultEntry& fault) {
 }  // namespace
 
 const char* trigger_key(Trigger::Kind kind) {
-  constexpr std::array kKeys = {"event", "log", "role", "start_of", "end_of", "recovery_from"};
+  constexpr std::array kKeys = {"event", "log", "role", "start_of", "end_of", "recovery_from", "served"};
   return kKeys.at(static_cast<std::size_t>(kind));
 }
 
@@ -43,6 +43,10 @@ std::vector<Located<Trigger>> triggers_of(const FaultEntry& fault) {
   if (fault.when) triggers.push_back(*fault.when);
   if (fault.until) triggers.push_back(*fault.until);
   return triggers;
+}
+
+bool lasts_until_served(const FaultEntry& fault) {
+  return fault.until && (*fault.until)->kind == Trigger::Kind::kServed;
 }
 
 bool has_trigger(const FaultEntry& fault) {
@@ -65,6 +69,7 @@ std::vector<RelativeTarget> relative_targets_of(const FaultEntry& fault) {
 }
 
 std::set<std::string> components_of(const Trigger& trigger, const std::vector<FaultEntry>& faults) {
+  if (trigger.kind == Trigger::Kind::kServed) return {};
   std::string target = trigger.on.value_or(trigger.subject);
   if (trigger.is_of_fault()) {
     const FaultEntry* const other = fault_named(faults, trigger.subject);

@@ -19,6 +19,10 @@ namespace chamber::language {
 [[nodiscard]] std::vector<Located<Trigger>> triggers_of(const FaultEntry& fault);
 [[nodiscard]] bool has_trigger(const FaultEntry& fault);
 
+// A load counts as served when none of its requests has failed or waited for this long.
+inline constexpr Duration kServedAfter = std::chrono::seconds(5);
+[[nodiscard]] bool lasts_until_served(const FaultEntry& fault);
+
 // Among the members of a target.
 [[nodiscard]] std::vector<RelativeTarget> relative_targets_in(const std::string& target);
 // In its `target` and its `to`.

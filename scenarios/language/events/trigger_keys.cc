@@ -81,6 +81,10 @@ Shape<Trigger> trigger_shape(const TriggerNames& names, bool takes_after) {
   add(Kind::kEndOf, document::label("a fault's name"), "The fault with this `as` is removed.");
   add(Kind::kRecoveryFrom, document::label("a fault's name"),
       "The nodes have recovered from the fault with this `as`.");
+  if (takes_after)
+    add(Kind::kServed, document::text(100),
+        "No request of this load has failed or waited for 5 s. The wait also ends with the servers' own time to "
+        "recover.");
   return document::short_or_full(
       document::mapped<Trigger, std::string>(
           names.event, [](std::string name) { return Trigger{.subject = std::move(name)}; },

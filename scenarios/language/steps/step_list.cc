@@ -147,18 +147,26 @@ void place_steps(Scenario& scenario, Mistakes& mistakes) {
 
 void estimate_times(std::vector<FaultEntry>& faults, Located<Duration>& duration) {
   if (!has_steps(faults)) return;
+  // The load lasts at least as long as the estimate.
+  const auto least_length = [&](const FaultEntry& fault) {
+    const FaultEntry* const other =
+        fault.until && (*fault.until)->is_of_fault() ? fault_named(faults, (*fault.until)->subject) : nullptr;
+    return lasts_until_served(other == nullptr ? fault : *other) ? std::min(fault.longest(), kServedAfter)
+                                                                 : fault.longest();
+  };
   Duration next = *faults.front().at;
   Duration last{};
   for (FaultEntry& fault : faults) {
     if (fault.step) {
       fault.at.value = next;
-      next += fault.delay() + fault.longest() + fault.step->then_wait;
+      next += fault.delay() + least_length(fault) + fault.step->then_wait;
     } else if (const FaultEntry* const step =
                    fault.follows_steps() ? fault_named(faults, (*fault.when)->subject) : nullptr) {
       const bool is_start = (*fault.when)->kind == Trigger::Kind::kStartOf;
-      fault.at.value = *step->at + step->delay() + (is_start ? Duration() : step->longest());
+      fault.at.value = *step->at + step->delay() + (is_start ? Duration() : least_length(*step));
     }
-    if (fault.follows_steps() || duration.source.is_default()) last = std::max(last, fault.step ? next : fault.end());
+    if (fault.follows_steps() || duration.source.is_default())
+      last = std::max(last, fault.step ? next : fault.end() - fault.longest() + least_length(fault));
   }
   duration.value = std::max(*duration, last + kLoadAfterSteps);
 }
@@ -175,6 +183,7 @@ Duration longest_delay_by_steps(const std::vector<FaultEntry>& faults, const Res
   Duration sum{};
   for (const FaultEntry& fault : faults) {
     if (!fault.step) break;
+    if (lasts_until_served(fault)) sum += fault.longest();
     const Parameters& keys = fault.parameters;
     Duration one = keys.get<Duration>("timeout").value_or(std::chrono::minutes(1)) +
                    keys.get<Duration>("retry_for").value_or(Duration());

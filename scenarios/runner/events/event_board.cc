@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenarios/language/events/relative_target.h"
+#include "scenarios/language/events/trigger.h"
 
 namespace chamber {
 
@@ -13,6 +14,10 @@ void EventBoard::post(Kind kind, const std::string& subject, std::vector<std::st
 }
 
 std::optional<Occurrence> EventBoard::first_since(Instant since, Kind kind, const std::string& subject) const {
+  if (kind == Kind::kServed) {
+    const Instant served = std::max(since, last_trouble_(subject)) + language::kServedAfter;
+    return now() < served ? std::nullopt : std::optional(Occurrence{{}, served, served});
+  }
   const std::lock_guard lock(mutex_);
   const auto all = events_.find({kind, subject});
   if (all == events_.end()) return std::nullopt;

@@ -1,6 +1,7 @@
 // The role changes of a run, and the starts and ends of its named faults.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -24,9 +25,14 @@ class EventBoard {
   using Kind = language::Trigger::Kind;
 
   void post(Kind kind, const std::string& subject, std::vector<std::string> nodes);
+  // Before the first fault. `last_trouble` says when a request of a load last failed or waited.
+  void watch_loads(std::function<Instant(const std::string& load)> last_trouble) {
+    last_trouble_ = std::move(last_trouble);
+  }
   [[nodiscard]] std::optional<Occurrence> first_since(Instant since, Kind kind, const std::string& subject) const;
 
  private:
+  std::function<Instant(const std::string&)> last_trouble_;
   mutable std::mutex mutex_;
   std::map<std::pair<Kind, std::string>, std::vector<Occurrence>> events_;
 };

@@ -307,7 +307,11 @@ Result<CommandRun> Steps::run_noted(PlannedCommand command, StepNote note, const
   const std::string text = language::start_of_command(*command.text);
   tell(fmt::format("{}: started{}{}", name, note.node == kOperatorNode ? "" : " on " + note.node,
                    text == name ? "" : ": " + text));
-  LiveOutput live([&](const std::string& line) { tell("| " + line); });
+  LiveOutput live([&](const std::string& line) { tell("| " + line); },
+                  [&](const std::string& line) {
+                    if (recorder_ != nullptr)
+                      recorder_->event(EventKind::kNote, std::string(kStepOutputNote) + note.title(), line);
+                  });
   command.live = &live;
   command.title = "The step " + document::quote(name);
   const std::stop_callback on_stop(request_.stop, [&] {
