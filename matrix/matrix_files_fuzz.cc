@@ -45,7 +45,7 @@ void check_saved_files(std::string_view text) {
 }
 
 void check_variants(std::string_view text) {
-  static_cast<void>(variant_of_command(text));
+  static_cast<void>(setup_of_command(text).variant());
   const auto values = split_values(text);
   if (!accepted(values)) return;
   for (const std::string& value : *values) require(id_part(value, value, 1).find_first_of("/. ") == std::string::npos);

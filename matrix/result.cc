@@ -59,8 +59,8 @@ Shape<Facts> facts_shape() {
           .required("fixes", &Impact::fixes, texts(), "Warnings that can explain the downtime or the loss.")
           .optional("has_platform", &Impact::has_platform, flag(), "It ran on a platform file or under an operator.");
   using F = Facts;
-  return Object<F>("facts")
-      .required("bring_up_s", &F::bring_up_s, amount(), "")
+  Object<F> facts("facts");
+  facts.required("bring_up_s", &F::bring_up_s, amount(), "")
       .required("load_s", &F::load_s, amount(), "")
       .required("operations", &F::operations, count<std::uint64_t>(), "")
       .required("faults", &F::faults, count<std::uint64_t>(), "")
@@ -88,7 +88,15 @@ Shape<Facts> facts_shape() {
       .optional("origin", &F::origin, run_origin_shape(), "")
       .optional("environment", &F::environment, any_text(), "Its substrate and its machine.")
       .optional("machine", &F::machine, any_text(), "The boot id of the machine that it ran on.")
-      .optional("notes", &F::notes, texts(), "Old server versions and stretched times.");
+      .optional("notes", &F::notes, texts(), "Old server versions and stretched times.")
+      .optional("setup", &F::setup, run_setup_shape(), "")
+      .optional("about", &F::about, any_text(), "Of its scenario.")
+      .optional("broken_on_purpose", &F::broken_on_purpose, flag(), "The scenario ran with --broken.");
+  return document::completed<F>(facts, [](F& one, const document::Node& node) {
+    if (node.find("setup") != nullptr) return;
+    one.setup = setup_of_command(one.command);
+    one.broken_on_purpose = one.command.contains(" --broken");
+  });
 }
 
 const Shape<Attempt>& attempt_shape() {
@@ -229,7 +237,7 @@ std::string Facts::identity() const {
 }
 
 bool Facts::is_broken_on_purpose() const {
-  return command.find(" --broken") != std::string::npos || std::ranges::any_of(engines, [](const std::string& engine) {
+  return broken_on_purpose || std::ranges::any_of(engines, [](const std::string& engine) {
            return engine.find(RunRecord::Engine::kBrokenMark) != std::string::npos;
          });
 }

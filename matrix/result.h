@@ -12,6 +12,7 @@
 #include "harness/base/result.h"
 #include "harness/result/downtime.h"
 #include "harness/result/run_origin.h"
+#include "harness/result/run_setup.h"
 #include "matrix/plan/plan.h"
 
 namespace chamber::matrix {
@@ -82,6 +83,9 @@ struct Facts {
   std::optional<std::vector<std::string>> losses_beyond_rpo = {};
   std::optional<RunOrigin> origin = {};  // results before 0.9.0 have none
   std::string environment = {};          // its substrate and its machine; likewise
+  RunSetup setup = {};
+  std::string about = {};  // of its scenario; results before 0.10.0 have none
+  bool broken_on_purpose = false;
 
   // The same for two results of one run, wherever they stand, and for no other run: its seed is drawn, and how long its
   // bring-up and its load took is known to the nanosecond.

@@ -26,6 +26,7 @@
 #include "harness/session/client/cell_client.h"
 #include "harness/session/long_run.h"
 #include "harness/session/machine_limits.h"
+#include "harness/session/origin/find_setup.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/progress.h"
 #include "harness/session/real_timing.h"
@@ -265,9 +266,11 @@ Result<int> chaos(const ChaosOptions& options) {
                        options.out.empty() ? new_run_path(options.common.runs, *made.plan.name) : options.out);
   run.keeps_duration = true;
   // On another machine the seed would bring the omitted faults back. A replay has exactly this plan everywhere.
+  run.setup = asked_setup(environment, options.overrides);
   if (omitted.empty()) run.command = command_line(options, seed, environment.arguments(made.plan.stack));
   const auto end = [&] {
     Progress progress(style_of(options.common), options.common.verbose);
+    progress.await_run_clock();
     if (!names_platform(options.on)) announce_setup(made.plan.stack, environment, options.overrides, progress);
     progress.line(fmt::format("seed {}: {} faults, {} quiet periods", seed, made.schedule.faults.size(),
                               made.schedule.quiet.size()));
@@ -326,13 +329,15 @@ Result<int> replay(const ReplayOptions& options) {
   CHAMBER_CHECK(use_services_of(plan.stack));
   std::fputs(language::commands_text(plan).c_str(), stderr);
   Progress progress(style_of(options.common), options.common.verbose);
+  progress.await_run_clock();
   const PlanRun run{.common = options.common,
                     .plan = plan,
                     .command = replay_line(folder, plan),
                     .out = options.out,
                     .capture = options.capture,
                     .on = place_of(folder),
-                    .is_replay = true};
+                    .is_replay = true,
+                    .setup = setup_to_replay(folder)};
   CHAMBER_CHECK(announce_cluster(folder, run.on));
   return CHAMBER_TRY(run_in_own_cell(run, progress)).code;
 }

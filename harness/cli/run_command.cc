@@ -9,6 +9,7 @@
 #include "harness/session/attach/attached_run.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/origin/find_setup.h"
 #include "harness/session/plan_run.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/progress.h"
@@ -40,15 +41,15 @@ Result<Stack> stack_of_cell(const RunOptions& options) {
   return stack_from_json(answer.at("stack"));
 }
 
-// Sets the --on that made the cell, and returns the --set that changed its charts.
-Result<std::string> take_substrate_of_cell(RunOptions& options) {
+// Sets the --on that made the cell, and returns the values of --set that changed its charts.
+Result<std::vector<std::string>> take_substrate_of_cell(RunOptions& options) {
   const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
   const std::optional<TeamPlatform> platform = CHAMBER_TRY(platform_in(cell));
   options.on = fs::exists(cell / kind::kKubeconfig) ? kKind : kLocal;
-  if (!platform || platform->is_built_in) return "";
+  std::vector<std::string> values;
+  if (!platform || platform->is_built_in) return values;
   options.on = fs::proximate(platform->path).string();
-  std::string values;
-  for (const std::string& value : platform->chart_values) values += set_arguments({"values." + value});
+  for (const std::string& value : platform->chart_values) values.push_back("values." + value);
   return values;
 }
 
@@ -131,7 +132,7 @@ int run_command(const RunOptions& given) {
   if (!options.until.empty() && !options.in.empty()) {
     return report_error(Error(ErrorKind::kInput, "--until is for a cell of its own; leave out --in"));
   }
-  const Result<std::string> cell_values = options.in.empty() ? "" : take_substrate_of_cell(options);
+  const auto cell_values = options.in.empty() ? std::vector<std::string>() : take_substrate_of_cell(options);
   if (!cell_values) return report_error(cell_values.error());
   const auto environment =
       matrix::choose_environment(options.common.environment, options.on, language::standard_vocabulary());
@@ -139,16 +140,20 @@ int run_command(const RunOptions& given) {
   const auto plan = plan_of(options, *environment);
   if (!plan) return report_error(plan.error());
   Progress progress(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), options.common.verbose);
+  progress.await_run_clock();
   if (const std::string remark = language::name_remark(*plan); !remark.empty()) progress.line(remark);
   if (!names_platform(options.on)) announce_setup(plan->stack, *environment, options.overrides, progress);
   if (plan->stretch) progress.line(language::stretch_note(*plan));
+  std::vector<std::string> assignments = options.overrides;
+  assignments.append_range(*cell_values);
   const PlanRun run{.common = options.common,
                     .plan = *plan,
-                    .command = command_line(options, *environment, *plan) + *cell_values,
+                    .command = command_line(options, *environment, *plan) + set_arguments(*cell_values),
                     .out = options.out,
                     .capture = options.capture,
                     .until = options.until,
-                    .on = options.on};
+                    .on = options.on,
+                    .setup = asked_setup(*environment, assignments)};
   if (options.plan_only) return finish(print_harms(run, progress));
   const auto end = run_where_asked(options, run, progress);
   if (end && options.from.empty()) keep_results(options.common, end->folder);

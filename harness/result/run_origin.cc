@@ -20,7 +20,7 @@ document::Shape<RunOrigin> run_origin_shape() {
       .optional("git_clean", &O::git_clean, document::flag(),
                 "No tracked file is changed, and git tracks those of `files` that are in the repository.")
       .optional("files", &O::files, document::many(file),
-                "The scenario, and each file of the project that a command names.")
+                "The scenario, and each file of the project that it or its platform uses.")
       .optional("release", &O::release, any_text(), "")
       .optional("ci_job", &O::ci_job, any_text(), "The URL of the CI job that started it.")
       .optional("user", &O::user, any_text(), "Who started it outside CI.");

@@ -18,7 +18,7 @@ struct FileDigest {
 struct RunOrigin {
   std::string git_commit = {};
   std::optional<bool> git_clean = {};  // no tracked file is changed, and the project's `files` are tracked
-  std::vector<FileDigest> files = {};  // the scenario, and each file of the project that a command names
+  std::vector<FileDigest> files = {};  // the scenario, and the files of the project that it uses
   std::string release = {};
   std::string ci_job = {};  // its URL
   std::string user = {};    // only outside CI

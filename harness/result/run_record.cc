@@ -177,7 +177,7 @@ Shape<RunRecord> make_shape() {
                                     .required("nodes", &R::Place::nodes, texts(), "The tested pods on it.");
   Object<R> record("the record of a run");
   add_format(record, std::string(R::kFormat));
-  return record.required("run", &R::run, any_text(), "")
+  record.required("run", &R::run, any_text(), "")
       .required("scenario", &R::scenario, scenario_shape(), "")
       .required("stack", &R::stack, stack_shape(), "")
       .required("substrate", &R::substrate, any_text(), "")
@@ -205,7 +205,13 @@ Shape<RunRecord> make_shape() {
       .optional("known_defects", &R::known_defects, many(known_defect_shape()),
                 "The defects that the scenario declares.")
       .optional("origin", &R::origin, run_origin_shape(), "")
-      .optional("broken_on_purpose", &R::broken_on_purpose, flag(), "The scenario ran with --broken.");
+      .optional("broken_on_purpose", &R::broken_on_purpose, flag(), "The scenario ran with --broken.")
+      .optional("setup", &R::setup, run_setup_shape(), "");
+  return document::completed<R>(record, [](R& one, const document::Node& node) {
+    if (node.find("setup") != nullptr) return;
+    one.setup = setup_of_command(one.command);
+    one.broken_on_purpose = one.broken_on_purpose || one.command.contains(" --broken");
+  });
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "harness/base/result.h"
 #include "harness/document/shape.h"
 #include "harness/result/run_origin.h"
+#include "harness/result/run_setup.h"
 
 namespace chamber {
 
@@ -182,6 +183,7 @@ struct RunRecord {
   std::optional<std::string> partial_from = {};  // the step of `run --from`; no gate or store takes such a run
   std::vector<Place> placement = {};             // empty with fewer than two Kubernetes nodes
   std::optional<RunOrigin> origin = {};          // none: from before 0.9.0, or a trial of a search
+  RunSetup setup = {};
 };
 
 inline constexpr std::string_view kStandIn = "standin";

@@ -27,6 +27,7 @@ enum class OutagePhase : std::uint8_t {
   kShutdown,
   kSetup,
   kDependency,
+  kStep,
   kUnattributed
 };
 [[nodiscard]] std::string_view to_string(OutagePhase phase);
@@ -44,6 +45,7 @@ struct OutagePart {
   std::string next = {};                   // see OutageAdvice
   std::vector<std::string> overrides = {};
   bool lacked_api = false;  // a known effect of a Kubernetes API outage: api_waits.h
+  std::string step = {};    // the name of a kStep
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };

@@ -29,6 +29,7 @@
 #include "harness/session/client/fill_cell.h"
 #include "harness/session/long_run.h"
 #include "harness/session/origin/find_origin.h"
+#include "harness/session/origin/find_setup.h"
 #include "harness/session/platform/platform_cycles.h"
 #include "harness/session/platform/platform_fit.h"
 #include "harness/session/platform/team_platform.h"
@@ -73,7 +74,7 @@ int conclude_broken(const language::Plan& plan, const Report& report, Progress& 
 void note_origin(PlanRun& run) {
   const fs::path project = project_folder();
   run.origin = find_origin({run.plan, project.empty() ? project : fs::absolute(project).parent_path(), run.is_replay,
-                            release_of(run.common)},
+                            release_of(run.common), names_platform(run.on) ? run.on : ""},
                            servers::Surroundings::of_process());
 }
 
@@ -153,7 +154,7 @@ Result<void> adapt_to(const TeamPlatform& platform, PlanRun& run, Progress& prog
   for (const auto& fact : record.remarks) progress.line(fmt::format("warning: {} ({})", fact.text, fact.seen_in));
   for (const auto& change : facts_of(platform.changes)) {
     progress.line(fmt::format("changed: {} ({})", change.text, change.seen_in));
-    record.remarks.push_back({"changed for the test: " + change.text, change.seen_in});
+    record.remarks.push_back({std::string(kChangedForTest) + change.text, change.seen_in});
   }
   if (const std::string why_not = why_not_on(platform, run.plan); !why_not.empty()) {
     return fail_not_run("{} can't be run on {} as it is written: {}", *run.plan.name, platform.file, why_not);
@@ -230,6 +231,7 @@ Result<PlanRunEnd> conclude_run(const PlanRun& run, const fs::path& folder, cons
   Report report = CHAMBER_TRY(load_report(folder));
   report.record.platform = run.platform;
   report.record.origin = run.origin;
+  complete_setup(report.record, run.setup, run.plan, run.on);
   std::ranges::move(changed_defaults_of_operator(report.record, report.plan),
                     std::back_inserter(report.record.changed_defaults));
   report.record.cleanup = RunRecord::Cleanup{cleaned.ok(), {}};
@@ -351,7 +353,7 @@ Result<PlanRunEnd> run_in_own_cell(const PlanRun& asked, Progress& progress) {
   break_clean_up(run_folder, plan);
   const Instant closing = now();
   const Result<void> cleaned = cell->close();
-  if (cleaned) progress.line(fmt::format("down in {}", human(now() - closing)));
+  if (cleaned) progress.detail(fmt::format("down in {}", human(now() - closing)));
   if (!ran) {
     store_error(run_folder, ran.error());
     progress.line(fmt::format("logs: {}", (run_folder / "logs").string()));

@@ -32,6 +32,7 @@ struct PlanRun {
   bool keeps_duration = false;                        // a slower platform gets fewer faults, not a longer load
   std::optional<std::chrono::seconds> keep_for = {};  // the cell stays up for that long unless the run passes
   std::optional<RunOrigin> origin = {};
+  RunSetup setup = {};  // see asked_setup()
 };
 
 struct PlanRunEnd {

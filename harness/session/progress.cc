@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/runner/runner.h"
+
 namespace chamber {
 namespace {
 
@@ -40,6 +42,10 @@ Progress::Progress(ProgressStyle style, bool verbose)
 
 Progress::~Progress() {
   clear();
+}
+
+std::string Progress::time() const {
+  return has_clock_ ? fmt::format("{:6.1f}s", seconds(now() - begin_)) : std::string(7, ' ');
 }
 
 void Progress::clear() {
@@ -80,7 +86,7 @@ void Progress::line(const std::string& text) {
     return;
   }
   clear();
-  std::fputs(fmt::format("{:6.1f}s  {}\n", seconds(now() - begin_), text).c_str(), stderr);
+  std::fputs(fmt::format("{}  {}\n", time(), text).c_str(), stderr);
   live();
 }
 
@@ -96,10 +102,14 @@ void Progress::event(const nlohmann::json& event) {
     return;
   }
   const std::string kind = event.value("event", "");
-  if (kind == "progress") {
+  if (kind == "progress" && event.value("what", "") == kClockStarts) {
+    if (!std::exchange(has_clock_, true)) begin_ = now();
+  } else if (kind == "progress") {
     // What comes after the load has no block any more.
-    if (const std::string what = event.value("what", ""); what != "fault" && what != "step") block_.clear();
-    line(fmt::format("{:8} {}", event.value("what", ""), event.value("text", "")));
+    const std::string what = event.value("what", "");
+    if (what != "fault" && what != "step") block_.clear();
+    if (verbose_ || (what != "prepare" && what != "final" && what != "check"))
+      line(fmt::format("{:8} {}", what, event.value("text", "")));
   } else if (kind == "live") {
     load(event);
   } else {
@@ -145,7 +155,6 @@ void Progress::task(const nlohmann::json& event) {
   const std::string name = event.value("name", "");
   const std::string state = event.value("state", "");
   const std::string phase = event.value("phase", "");
-  if (!name.starts_with("gate: ")) phases_.insert(phase);
   if (state == "started") {
     running_[name] = now();
     if (phase == "cluster" && !cluster_began_) cluster_began_ = now();
@@ -157,7 +166,7 @@ void Progress::task(const nlohmann::json& event) {
     if (state == "failed") {
       line(fmt::format("failed   {}: {}", name, event.value("text", "")));
     } else if (name.starts_with("gate: ")) {
-      if (verbose_ || phases_.contains(phase)) line(fmt::format("phase    {} done", phase));
+      detail(fmt::format("phase    {} done", phase));
     } else if (verbose_ || phase == "cluster") {  // the stages of a kind cluster take minutes
       line(fmt::format(
           "{:8} {} ({})", "up", name,

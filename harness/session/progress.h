@@ -1,11 +1,10 @@
-// Progress while a cell starts and a scenario runs: phases, faults and failures, and with --verbose every task. A
+// Progress while a cell starts and a scenario runs: faults and failures, and with --verbose every task. A
 // terminal also gets a live display of the pending tasks or the workloads. Programs get one JSON object per line.
 #pragma once
 
 #include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "harness/base/clock.h"
@@ -25,6 +24,8 @@ class Progress {
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
+  // Lines have no time until a run begins, and then that of its history and its report.
+  void await_run_clock() { has_clock_ = false; }
   // A message of the cell, see cell_host.h.
   void event(const nlohmann::json& event);
   // A line of our own.
@@ -39,12 +40,13 @@ class Progress {
   void load(const nlohmann::json& event);
   void live();
   void clear();
+  [[nodiscard]] std::string time() const;
 
   ProgressStyle style_;
   bool verbose_;
   Instant begin_;
+  bool has_clock_ = true;
   std::map<std::string, Instant> running_;
-  std::set<std::string> phases_;  // in which a task ran; a small stack has nothing to do in some
   int done_ = 0;
   std::optional<Instant> cluster_began_;
   std::string block_;     // of the load, as it is to be shown

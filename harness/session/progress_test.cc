@@ -36,11 +36,11 @@ std::string progress_of_a_run(bool verbose) {
   return testing::internal::GetCapturedStderr();
 }
 
-TEST(ProgressLines, ShowPhasesFaultsAndFailuresAndTheRestOnlyWhenVerbose) {
+TEST(ProgressLines, ShowFaultsAndFailuresAndTheRestOnlyWhenVerbose) {
   const std::string brief = progress_of_a_run(false);
   const std::string verbose = progress_of_a_run(true);
-  for (const char* always : {"kind: network", "phase    bootstrap done", "failed   dcs: start: refused", "up in 2.00s",
-                             "fault    kill vault-0", "61 of 90 s"}) {
+  for (const char* always :
+       {"kind: network", "failed   dcs: start: refused", "up in 2.00s", "fault    kill vault-0", "61 of 90 s"}) {
     EXPECT_THAT(brief, HasSubstr(always));
     EXPECT_THAT(verbose, HasSubstr(always));
   }

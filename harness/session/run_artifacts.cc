@@ -16,6 +16,7 @@
 #include "harness/net/auth/masking.h"
 #include "harness/process/isolation.h"
 #include "harness/session/node_logs.h"
+#include "harness/session/origin/find_setup.h"
 #include "harness/session/wire_format.h"
 #include "reports/evidence/changed_defaults.h"
 #include "reports/run/known_defects.h"
@@ -257,6 +258,7 @@ Result<std::vector<RunRecord::Place>> placement_of(Platform& platform) {
 
 Result<void> write_artifacts(const ArtifactRequest& request) {
   RunRecord record = record_of(request);
+  record.setup = CHAMBER_TRY(setup_in_cell(request.platform, request.outcome.verdict));
   record.known_defects = CHAMBER_TRY(known_defects_of(request.plan, record.engines));
   CHAMBER_CHECK(write_whole(request.folder / "plan.json",
                             language::to_json(service::without_service_secrets(request.plan)).dump(2)));

@@ -93,8 +93,9 @@ TEST(Variants, JoinedValuesSplitIntoThemselves) {
       values.push_back(std::to_string(i) + forms.at(random.below(forms.size())));
     EXPECT_EQ(split_values(fmt::to_string(fmt::join(values, random.chance(0.5) ? "," : ", "))).value(), values);
   }
-  EXPECT_EQ(variant_of_command(R"(chamber run x --set shift=5% --set 'b[0]=it'\''s --set' --set a=1 --on kind)"),
-            "a=1, b[0]=it's --set");
+  EXPECT_EQ(
+      setup_of_command(R"(chamber run x --set shift=5% --set 'b[0]=it'\''s --set' --set a=1 --on kind)").variant(),
+      "a=1, b[0]=it's --set");
 }
 
 RunResult failed_run(std::initializer_list<std::pair<const char*, Judgement>> judged) {

@@ -33,7 +33,7 @@ Status status_of(Judgement judgement) {
 void add_check_facts(const CheckResult& check, Facts& facts) {
   if (check.judgement == Judgement::kFail && !check.kind().has(CheckKind::kRetryable))
     facts.violations.push_back(check.check);
-  if (check.is(kFilledData)) facts.notes.push_back(check.summary);  // it states the sizes
+  if (check.is(kFilledData) && facts.setup.data.empty()) facts.setup.data = check.summary;  // before 0.10.0
   if (!check.not_enforced.empty()) {
     facts.not_enforced.push_back(
         fmt::format("{} is not enforced ({}): {}", check.check, check.not_enforced, check.summary));
@@ -54,6 +54,9 @@ Facts facts_of(const RunResult& result) {
   facts.notes = result.notes;
   facts.machine = run.host.boot_id;
   facts.origin = run.origin;
+  facts.setup = run.setup;
+  facts.about = run.scenario.about;
+  facts.broken_on_purpose = run.broken_on_purpose;
   facts.environment =
       fmt::format("{}{}, on {} with Linux {} and {} CPUs", run.substrate,
                   run.platform ? " with " + run.platform->file : "", run.host.os, run.host.kernel, run.host.cpus);
@@ -208,6 +211,7 @@ Attempt of_broken(const Ended& ended, Attempt attempt) {
   attempt.facts.operations = seen.operations;
   attempt.facts.seed = seen.seed;
   attempt.facts.command = seen.command;
+  attempt.facts.broken_on_purpose = true;
   attempt.status = ended.exit.code == 0   ? Status::kPassed
                    : ended.exit.code == 1 ? Status::kFailed
                                           : Status::kInconclusive;

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "harness/base/text.h"
 #include "harness/check/steps/steps_succeeded.h"
 #include "harness/result/data_loss.h"
+#include "harness/result/downtime.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/diagnosis.h"
 #include "reports/answer/no_failover.h"
@@ -18,7 +20,9 @@
 #include "reports/evidence/outage_spans.h"
 #include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
+#include "reports/logs/log_entry.h"
 #include "reports/run/stand_in.h"
+#include "reports/tested/tested.h"
 
 namespace chamber {
 namespace {
@@ -113,11 +117,11 @@ std::string acceptance_sentence(const Report& report) {
   return lines.empty() ? "" : fmt::format("If you accept this, write {}.", fmt::join(lines, " and "));
 }
 
-std::string undecided_sentences(const Verdict& verdict, const std::string& headline) {
+std::string undecided_sentences(const Verdict& verdict, const std::string& headline, bool has_step) {
   std::vector<std::string> undecided;
   for (const CheckResult& check : verdict.results) {
     if (check.judgement != Judgement::kInconclusive || check.check == "harness in time") continue;
-    if (headline.find(check.summary) != std::string::npos) continue;
+    if (headline.contains(check.summary) || (has_step && check.is("faults proved"))) continue;
     undecided.push_back(verdict.overall == Judgement::kFail ? check.check
                                                             : as_sentence(check.check + ": " + check.summary));
   }
@@ -182,16 +186,30 @@ RunDiagnosis diagnosis_after(const FailedStep& step, const Report& report, const
   return {step.sentence + (loss.empty() ? "" : " " + std::string(text::trim_end(loss, " ")))};
 }
 
-// A team's platform has settings of its own, which the plan does not know.
-std::string server_sentences(const Report& report) {
-  std::string text;
-  if (!report.record.platform && !report.plan.setup_text.empty())
-    text = fmt::format("They ran with {}.", report.plan.setup_text);
-  if (const std::size_t changed = report.record.changed_defaults.size(); changed > 0) {
-    add_sentence(text, fmt::format("They differ from upstream's defaults in {}, which the report lists.",
-                                   plural(changed, "setting")));
+RunAnswer::Line tested_line(const Report& report) {
+  constexpr std::size_t kMostDifferences = 3;
+  const RunSetup& setup = report.record.setup;
+  RunAnswer::Line line{"Tested with", setup.summary.empty() ? "" : as_sentence(setup.summary)};
+  const std::vector<std::string> all = differences_for(setup);
+  for (const std::string& one : all | std::views::take(kMostDifferences)) line.items.push_back(as_sentence(one));
+  if (all.size() > kMostDifferences)
+    line.items.push_back(fmt::format("and {} more under \"What was tested\"", all.size() - kMostDifferences));
+  return line;
+}
+
+// Several groups may have one class of error, and its answer stands once.
+RunAnswer::Line requests_line(const Report& report, bool has_passed) {
+  constexpr std::size_t kLongestAnswer = 150;
+  RunAnswer::Line line{"Requests", ""};
+  std::set<std::string> quoted{""};
+  for (const RequestGroup& group : report.requests | std::views::take(has_passed ? 1 : 3)) {
+    if (has_passed && !group.is_partial && longest_outage(*leading_workload(report)) != nullptr) break;  // see Downtime
+    line.items.push_back(group.text);
+    if (!has_passed && quoted.size() < 3 && quoted.insert(group.answer).second)
+      line.items.back() += " The first answer: " + quotable(group.answer, kLongestAnswer);
   }
-  return text;
+  if (line.items.size() == 1) line.text = std::exchange(line.items, {}).front();
+  return line;
 }
 
 RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, const std::string& test) {
@@ -207,34 +225,39 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty() && answer.headline.find(text) == std::string::npos) answer.lines.push_back({label, text});
   };
-  if (!step.output.empty()) answer.lines.push_back({"Its output", step.output});
-  for (const std::string& reason : conclusion.reasons) add("Problem", reason);
+  const auto add_line = [&](RunAnswer::Line line) {
+    if (!line.text.empty() || !line.items.empty()) answer.lines.push_back(std::move(line));
+  };
+  add_line({"Its output", step.output});
+  for (const std::string& reason : conclusion.reasons) {
+    const bool is_of_step =
+        !step.sentence.empty() && report.record.incomplete && reason.ends_with(*report.record.incomplete);
+    add("Problem", is_of_step ? "The run ended at that step." : reason);
+  }
   add("Overload", report.overload);
   add("Test", test);
   add("No failover", no_failover_sentences(report));
   const std::string further = further_failures(report.verdict, answer.headline, !step.sentence.empty());
   add("Downtime", downtime_sentences(report, answer.headline + further));
+  add_line(requests_line(report, has_passed));
+  add("Server state", has_passed ? "" : report.server_state);
   add("Steps", step_sentences(report));
   add("Data", data_sentences(report.verdict, answer.headline));
   RunAnswer::Line rows{"What changed", ""};
-  bool has_client_error = false;
-  for (const ChangeRow* const row : first_changes(report.changes, has_passed)) {
-    rows.items.push_back(change_text(*row));
-    has_client_error = has_client_error || row->source == ChangeSource::kClient;
+  for (const ChangeRow* const row : first_changes(report.changes)) {
+    if (!has_passed) rows.items.push_back(change_text(*row));
   }
-  if (!rows.items.empty()) answer.lines.push_back(std::move(rows));
+  add_line(std::move(rows));
   add("Also failed", further);
-  add("Errors", error_sentences(report, !has_client_error));
   add("Not proven", unproven_sentences(report));
   add("Zones", zone_sentences(report.record));
   add("Coverage", report.risks);
   for (const Symptom& symptom : degradations_of(report.verdict)) add("Degraded", symptom.text);
   add("Resources", resource_sentences(report.resources));
   add("Not enforced", tolerated_sentences(report.verdict));
-  add("Limits", scaled_limits_sentence(report));
-  add("Undecided", undecided_sentences(report.verdict, answer.headline));
+  add("Undecided", undecided_sentences(report.verdict, answer.headline, !step.sentence.empty()));
   add("Evidence", diagnosis.evidence);
-  add("Servers", server_sentences(report));
+  add_line(tested_line(report));
   add("To accept", acceptance_sentence(report));
   add("Next step", diagnosis.next);
   return answer;

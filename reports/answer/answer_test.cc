@@ -143,7 +143,7 @@ TEST(Answer, APassSaysWhatWasDoneAndWhatClientsSaw) {
                     HasSubstr("moved to vault-2 by 12.4 s")));
   EXPECT_EQ(answer_line(report, "Data"), "No data was lost and no read was stale in vault.register.");
   EXPECT_THAT(answer_line(report, "Downtime"), HasSubstr("identity.token had no outage"));
-  EXPECT_THAT(answer_line(report, "Errors"), HasSubstr("commonest error was \"500 local node not active"));
+  EXPECT_THAT(answer_line(report, "Requests"), HasSubstr("failed (\"500 local node not active"));
 }
 
 Report service_report(const History& history, std::map<std::string, std::string> plan = {}) {
@@ -325,10 +325,10 @@ TEST(Answer, ANodeThatNeedsAPersonComesBeforeEverything) {
   left.judgement = Judgement::kFail;
   left.summary = "vault-1 needs a person";
   const Report report = judged_report(test_history(), {test_violation(), left});
-  EXPECT_THAT(verdict_table(report), StartsWith("vault-1 needs a person\nFAIL"));
-  EXPECT_THAT(render_markdown(report), StartsWith("**vault-1 needs a person**\n"));
+  EXPECT_THAT(verdict_table(report), StartsWith("  vault-1 needs a person\nFAIL"));
+  EXPECT_THAT(render_markdown(report), StartsWith("> ❌ vault-1 needs a person\n"));
   const std::string page = render_html(report);
-  EXPECT_LT(page.find(left.summary), page.find("<header"));
+  EXPECT_LT(page.find(left.summary), page.find("id=\"verdict\""));
 }
 
 TEST(Answer, ASlowLoadHasBinsOfASecondAndTheChecksOutage) {
@@ -349,7 +349,7 @@ TEST(Answer, ASingleFailureIsAnErrorAndNoOutage) {
   }
   const Report report = judged_report(history, test_verdict().results);
   EXPECT_THAT(answer_line(report, "Downtime"), Not(HasSubstr("was down")));
-  EXPECT_THAT(answer_line(report, "Errors"), StartsWith("1 request failed"));
+  EXPECT_THAT(answer_line(report, "Requests"), "1 of 1 write of vault.register failed at 15.4 s.");
 }
 
 // Logins fail for 8.2 s. Cached reads fail only in two shorter periods, which cover most of those failures.
@@ -453,9 +453,9 @@ TEST(Answer, CountsProbesAndQuotesALongError) {
                             "GET /\n" + std::string(150, 'x') + " the reason\n"});
   const Report report = judged_report(history, {});
   EXPECT_THAT(answer_line(report, "Test"), HasSubstr("120 requests and 40 probes"));
-  EXPECT_THAT(answer_line(report, "Errors"), HasSubstr("32 requests and 40 probes"));
-  EXPECT_THAT(render_html(report),
-              AllOf(HasSubstr("certificate expired; the first was: xxx"), HasSubstr("x the reason</code><p")));
+  ASSERT_EQ(report.requests.size(), 2U);
+  EXPECT_THAT(report.requests[1].text, StartsWith("40 of 40 new connections failed (\"certificate expired\")"));
+  EXPECT_THAT(report.requests[1].answer, testing::EndsWith("x the reason"));
 }
 
 // Its outage of 8 s has 6 s of detection, which the advice halves.

@@ -79,10 +79,16 @@ const OutageSpan* deciding_outage(const Report& report, const Symptom& symptom) 
   return overlap_s(outage) > 0 ? &outage : nullptr;
 }
 
-// A load that asks PostgreSQL's primary names a node only where a standby answered. Empty for any other symptom.
+// Empty unless a standby answered a load that asks PostgreSQL's primary.
 RunDiagnosis diagnose_standby_read(const Report& report, const Symptom& symptom) {
   if (symptom.kind != ViolationClass::kStale || symptom.violation == nullptr || symptom.violation->nodes.empty())
     return {};
+  const double at_s = seconds(symptom.violation->from.value_or(Duration::zero()));
+  const auto is_its_term = [&](const RoleSpan& span) {
+    return is_leading_role(span.role) && span.holder == symptom.violation->nodes.front() && span.start_s <= at_s &&
+           at_s < span.end_s;
+  };
+  if (std::ranges::any_of(report.timeline.roles, is_its_term)) return {};
   for (int i = 0;; ++i) {
     const auto value = [&](const char* key) { return report.plan.at(fmt::format("load[{}].{}", i, key)); };
     if (value("workload").empty()) return {};
@@ -291,7 +297,7 @@ RunDiagnosis diagnose_pass(const Report& report) {
                                                : "No `outage` check limits this downtime. Add one if it matters.";
   }
   diagnosis.evidence = stale_endpoint_cause(report, *longest);
-  if (diagnosis.evidence.empty()) diagnosis.evidence = outage_advice(*longest).cause;
+  if (diagnosis.evidence.empty()) diagnosis.evidence = outage_advice(*longest).setting;
   add_sentence(diagnosis.evidence, cycle_risk_sentence(report));
   return diagnosis;
 }

@@ -19,14 +19,6 @@ namespace {
 
 constexpr std::size_t kMostNamed = 3;
 
-// "a, b and c"
-std::string spoken_list(std::vector<std::string> items) {
-  if (items.size() < 2) return items.empty() ? "" : items.front();
-  const std::string last = items.back();
-  items.pop_back();
-  return fmt::format("{} and {}", fmt::join(items, ", "), last);
-}
-
 std::string fault_clause(const FaultSpan& fault, const NamedFault& named, const Timeline& timeline) {
   const ActionDefinition* const known = find_fault(fault.kind);
   const std::string verb = known == nullptr ? "" : known->spec.verb;
@@ -147,6 +139,13 @@ bool were_reads_fresh(const std::vector<const CheckResult*>& checks) {
 
 }  // namespace
 
+std::string spoken_list(std::vector<std::string> items) {
+  if (items.size() < 2) return items.empty() ? "" : items.front();
+  const std::string last = items.back();
+  items.pop_back();
+  return fmt::format("{} and {}", fmt::join(items, ", "), last);
+}
+
 bool is_leading_role(const std::string& role) {
   return role.ends_with(".leader") || role.ends_with(".primary");
 }
@@ -194,27 +193,6 @@ std::string downtime_sentences(const Report& report, const std::string& told) {
   add_sentence(text, others);
   if (!up.empty()) add_sentence(text, spoken_list(up) + " had no outage.");
   return text;
-}
-
-std::string error_sentences(const Report& report, bool with_example) {
-  if (report.errors.empty()) return "";
-  std::uint64_t requests = 0;
-  std::uint64_t probes = 0;
-  for (const ErrorExample& example : report.errors) {
-    requests += example.count - example.probes;
-    probes += example.probes;
-  }
-  std::vector<std::string> failed;
-  if (requests > 0) failed.push_back(plural(requests, "request"));
-  if (probes > 0) failed.push_back(plural(probes, "probe") + " on a new connection");
-  if (!with_example) return spoken_list(failed) + " failed or got no answer.";
-  const ErrorExample& commonest = report.errors.front();
-  std::string text = fmt::format("{} failed or got no answer. The commonest error was \"{}\" ({})", spoken_list(failed),
-                                 utf8::shortened(commonest.error, 100), count_text(commonest.count));
-  if (commonest.exchange.size() < 2) return text + ".";
-  const std::string& answer = commonest.exchange[1];
-  // Later errors of the class can have other messages.
-  return text + ", the first time: " + as_sentence(std::string(text::trim_end(answer, " ")));
 }
 
 std::string intact_data_sentences(const Verdict& verdict) {

@@ -11,7 +11,6 @@ namespace chamber {
 [[nodiscard]] std::string test_sentences(const Report& report);
 // It does not repeat a length that is in `told`.
 [[nodiscard]] std::string downtime_sentences(const Report& report, const std::string& told);
-[[nodiscard]] std::string error_sentences(const Report& report, bool with_example);
 // Only what checks have verified: "No data was lost in vault.register."
 [[nodiscard]] std::string intact_data_sentences(const Verdict& verdict);
 
@@ -20,6 +19,8 @@ namespace chamber {
 
 [[nodiscard]] bool is_leading_role(const std::string& role);
 
+// "a, b and c"
+[[nodiscard]] std::string spoken_list(std::vector<std::string> items);
 // Joins with a space.
 void add_sentence(std::string& text, const std::string& sentence);
 

@@ -32,7 +32,8 @@ std::string step_sentences(const Report& report) {
   constexpr std::size_t kMostListed = 8;
   const WorkloadTimeline* const workload = leading_workload(report);
   const OutageSpan* const outage = workload == nullptr ? nullptr : longest_outage(*workload);
-  if (outage == nullptr) return "";
+  // Then the parts of the outage name them.
+  if (outage == nullptr || std::ranges::contains(outage->parts, OutagePhase::kStep, &OutagePart::phase)) return "";
   const std::vector<NamedFault> faults = faults_between(report.faults, outage->start_s, outage->end_s);
   if (std::ranges::none_of(faults, &NamedFault::is_step)) return "";
   std::vector<std::string> each;

@@ -81,8 +81,7 @@ TEST_F(StepAnswers, AnOutageIsSplitByTheStepsThatRanInIt) {
   step(6, "restore", 0);
   EXPECT_EQ(step_sentences(report()),
             R"(The outage of shop.orders overlaps "kill shop-0" (5.7 s to 13.7 s), "restore" (6.0 s to 7.0 s).)");
-  EXPECT_THAT(render_html(report_), AllOf(HasSubstr("./restore &lt;x&gt;</pre>"), HasSubstr("restore</th><td>1"),
-                                          Not(HasSubstr("backup</th><td>1"))));
+  EXPECT_THAT(render_html(report_), HasSubstr("./restore &lt;x&gt;</pre>"));
 }
 
 }  // namespace

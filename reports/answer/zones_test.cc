@@ -7,7 +7,7 @@
 #include "harness/check/windows.h"
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
-#include "reports/run/html_parts.h"
+#include "reports/run/render.h"
 #include "reports/run/test_runs.h"
 
 namespace chamber {
@@ -34,7 +34,8 @@ TEST_F(LostZone, ThePlacementIsStoredAndShown) {
   const RunRecord stored = run_record_from_json(to_json(report_.record)).value();
   EXPECT_EQ(zone_sentences(stored),
             "zone-a had postgres-0, postgres-2, vault-0, vault-2. zone-b had postgres-1, vault-1.");
-  EXPECT_THAT(html::placement(stored), HasSubstr("&lt;worker&gt;</th><td>zone-a</td><td>postgres-0, vault-0"));
+  report_.record = stored;
+  EXPECT_THAT(render_html(report_), HasSubstr("&lt;worker&gt;</th><td>zone-a</td><td>postgres-0, vault-0"));
   EXPECT_EQ(zone_sentences(test_record()), "");
 }
 

@@ -34,6 +34,24 @@ ChangePeriods change_periods(const History& history, const Report& report) {
   const OutageSpan* const outage = workload == nullptr ? nullptr : longest_outage(*workload);
   if (outage != nullptr && (!is_of_data || !outage->recovered))
     std::tie(periods.outage_from_s, periods.outage_until_s) = std::pair(outage->start_s, outage->end_s);
+  if (!report.requests.empty() && !is_of_data) {
+    const RequestGroup& group = report.requests.front();
+    periods.onset_s = group.from_s;
+    periods.nodes = group.nodes;
+    if (outage == nullptr)
+      std::tie(periods.outage_from_s, periods.outage_until_s) = std::pair(group.from_s, group.until_s);
+    // Without a fault, the time before the failure shows what is usual.
+    if (first == report.faults.end()) periods.fault_s = std::max(periods.load_s, group.from_s - kBeforeOnsetS);
+  }
+  for (const FaultSpan& fault : report.timeline.faults) periods.targets.insert_range(fault.nodes);
+  // What chamber does then, to undo a step or to examine the nodes, causes errors of its own.
+  for (const Event& event : history.events) {
+    if (event.kind == EventKind::kLoadEnd && periods.onset_s) periods.aftermath_s = seconds(event.at - history.origin);
+  }
+  if (const StepSpan* const step = first_failed_step(report.commands.steps)) {
+    periods.onset_s = step->start_s + step->took_s;
+    if (report.record.incomplete) periods.aftermath_s = *periods.onset_s;
+  }
   return periods;
 }
 
@@ -47,17 +65,6 @@ std::string fault_in_progress(const std::vector<NamedFault>& faults, double at_s
   }
   if (during != nullptr) return fmt::format("during \"{}\"", during->name);
   return after == nullptr ? "" : fmt::format("after \"{}\"", after->name);
-}
-
-bool is_about_targets(const ChangeRow& row, const std::set<std::string>& components) {
-  const auto is_named = [&](const std::string& component) { return text::has(text::lower(row.example), component); };
-  const auto is_target = [&](const std::string& node) { return components.contains(component_named_by(node)); };
-  return std::ranges::all_of(row.nodes, is_target) || std::ranges::any_of(components, is_named);
-}
-
-bool is_shown_after_pass(const ChangeRow& row) {
-  const bool is_error = row.level == LogLevel::kError || (row.level == LogLevel::kWarning && row.has_error);
-  return is_error && !row.is_of_target && !row.is_routine && row.source != ChangeSource::kClient;
 }
 
 }  // namespace
@@ -76,27 +83,15 @@ Changes what_changed(const History& history, const std::filesystem::path& folder
     changes.notes.push_back(
         fmt::format("The logs have too many patterns, so the table lacks {}.", plural(counts.uncounted(), "line")));
   }
-  std::set<std::string> targets;
-  for (const FaultSpan& fault : report.timeline.faults) {
-    for (const std::string& node : fault.nodes) targets.insert(component_named_by(node));
-  }
-  for (ChangeRow& row : changes.rows) {
-    row.during = fault_in_progress(report.faults, row.first_s);
-    row.is_of_target = is_about_targets(row, targets);
-  }
+  for (ChangeRow& row : changes.rows) row.during = fault_in_progress(report.faults, row.first_s);
   return changes;
 }
 
-std::vector<const ChangeRow*> first_changes(const Changes& changes, bool has_passed) {
-  constexpr std::size_t kMostShown = 5;
+std::vector<const ChangeRow*> first_changes(const Changes& changes) {
+  constexpr std::size_t kMostShown = 4;
   std::vector<const ChangeRow*> first;
-  bool has_client = false;
   for (const ChangeRow& row : changes.rows) {
-    const bool is_client = row.source == ChangeSource::kClient;
-    if (has_passed && !is_shown_after_pass(row)) continue;
-    // Clients have several classes of error in any outage, which would leave no room for its cause.
-    if (is_client && std::exchange(has_client, true)) continue;
-    if (first.size() < kMostShown) first.push_back(&row);
+    if (!row.is_aside && first.size() < kMostShown) first.push_back(&row);
   }
   return first;
 }
@@ -108,7 +103,7 @@ std::string nodes_text(const ChangeRow& change) {
     names.resize(kMostNamedNodes);
     names.push_back(fmt::format("{} more", change.nodes.size() - kMostNamedNodes));
   }
-  return fmt::format("{}{}", change.source == ChangeSource::kClient ? "clients of " : "", fmt::join(names, ", "));
+  return fmt::format("{}", fmt::join(names, ", "));
 }
 
 std::string change_text(const ChangeRow& change) {

@@ -18,11 +18,11 @@ struct Report;
 
 inline constexpr std::size_t kChangeStripBins = 60;
 
-enum class ChangeSource : std::uint8_t { kLog, kCommand, kClient, kChamber };
+enum class ChangeSource : std::uint8_t { kLog, kCommand, kChamber };
 
 struct ChangeRow {
   ChangeSource source = ChangeSource::kLog;
-  std::set<std::string> nodes;  // or workloads, or "chamber"
+  std::set<std::string> nodes;  // or steps, or "chamber"
   LogLevel level = LogLevel::kInfo;
   std::uint64_t count = 0;   // since the first fault
   std::uint64_t before = 0;  // before it, with the bring-up
@@ -33,9 +33,8 @@ struct ChangeRow {
   std::string message = {};                  // of an example; neither has credentials
   std::string example = {};                  // its whole line
   std::size_t patterns = 1;                  // that end in the same cause, and are counted together
-  bool has_error = false;                    // as a field of its own, whatever its level
   bool is_routine = false;                   // it also came with the bring-up
-  bool is_of_target = false;                 // only components with a fault logged it, or it names one
+  bool is_aside = false;                     // routine, or from our own undo and examination, or far from the failure
 };
 
 struct Changes {
@@ -46,11 +45,11 @@ struct Changes {
   std::vector<std::string> notes = {};  // what the table lacks; one sentence each
 };
 
-// The report needs its verdict, timeline, faults, steps and errors.
+// The report needs its verdict, timeline, faults, steps and failed requests.
 [[nodiscard]] Changes what_changed(const History& history, const std::filesystem::path& folder, const Report& report);
 
-// The rows for the first screen. After a pass, only errors that are not about the faults' own targets.
-[[nodiscard]] std::vector<const ChangeRow*> first_changes(const Changes& changes, bool has_passed);
+// The rows for the first screen.
+[[nodiscard]] std::vector<const ChangeRow*> first_changes(const Changes& changes);
 
 // "postgres-0, postgres-1"
 [[nodiscard]] std::string nodes_text(const ChangeRow& change);

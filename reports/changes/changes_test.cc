@@ -94,15 +94,11 @@ TEST_F(WhatChanged, ALineWithoutATimeHasTheTimeAtWhichItWasRead) {
   EXPECT_THAT(verdict_table(report_), HasSubstr("shop-1 (error, at 9.0 s"));
 }
 
-TEST_F(WhatChanged, APassShowsOnlyErrorsThatAreNotAboutItsTargets) {
-  line(6, "shop-0", "ERROR: of the target");
-  line(6, "db-0", "ERROR: shop-0 is gone");
-  line(6, "db-0", "WARNING: a warning");
-  write("db-0", R"({"level":"warn","ts":"2026-11-21T12:00:16Z","msg":"no write","error":"every write is refused"})");
+TEST_F(WhatChanged, OnlyThePageHasItAfterAPass) {
+  line(6, "db-0", "ERROR: every write is refused");
   messages(20);
-  EXPECT_THAT(render_markdown(report_), AllOf(HasSubstr("every write is refused"), Not(HasSubstr("of the target")),
-                                              Not(HasSubstr("is gone")), Not(HasSubstr("a warning"))));
-  EXPECT_THAT(render_html(report_), HasSubstr("a warning"));
+  EXPECT_THAT(render_markdown(report_) + verdict_table(report_), Not(HasSubstr("every write is refused")));
+  EXPECT_THAT(render_html(report_), HasSubstr("every write is refused"));
 }
 
 TEST_F(WhatChanged, TextStaysTextAndHasNoSecret) {

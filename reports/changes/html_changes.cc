@@ -74,7 +74,9 @@ std::string changes_section(const Report& report) {
       "<h2 id=\"changes\">What changed</h2>\n<div class=\"card\"><p class=\"small soft\">{} log line, output or error "
       "{} new or far more frequent since the {}.</p>\n",
       rows.empty() ? "No" : "Each row is a kind of", rows.empty() ? "is" : "that is",
-      has_fault ? "first fault" : "start of the load");
+      has_fault                 ? "first fault"
+      : report.requests.empty() ? "start of the load"
+                                : "first failure");
   if (!rows.empty()) out += change_table(rows.first(std::min(rows.size(), kOpenRows)), bands);
   if (rows.size() > kOpenRows) {
     out += fmt::format("<details><summary>{}</summary>{}</details>\n", plural(rows.size() - kOpenRows, "more row"),

@@ -1,6 +1,7 @@
 #include "reports/changes/pattern_counts.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <sstream>
 #include <tuple>
@@ -57,7 +58,7 @@ std::vector<ChangeRow> merged_by_cause(std::vector<ChangeRow> rows) {
   std::map<std::tuple<ChangeSource, bool, LogLevel, std::uint64_t>, std::size_t> places;
   for (ChangeRow& row : rows) {
     if (const std::optional<std::uint64_t> cause = cause_of_message(row.message)) {
-      const auto [place, is_new] = places.try_emplace({row.source, row.is_routine, row.level, *cause}, merged.size());
+      const auto [place, is_new] = places.try_emplace({row.source, row.is_aside, row.level, *cause}, merged.size());
       if (!is_new) {
         merge_change(merged[place->second], row);
         continue;
@@ -115,7 +116,9 @@ void PatternCounts::add_after_fault(Pattern& pattern, const Writer& writer, cons
     if (entry.line.size() + entry.ending.size() > kLongestExample)
       pattern.example = {.line = quotable(entry.message(), kLongestExample)};
   }
-  row.has_error = row.has_error || entry.has_error;
+  // A cause comes before its effect, so a later entry counts as further away.
+  const double after_s = at_s - periods_.onset_s.value_or(at_s);
+  pattern.from_onset_s = std::min(pattern.from_onset_s, after_s > 0 ? 2 * after_s : -after_s);
   if (entry.level) row.level = std::max(row.level, *entry.level);
   row.last_s = row.count == 1 ? at_s : std::max(row.last_s, at_s);
   row.nodes.insert(writer.node);
@@ -134,7 +137,7 @@ bool PatternCounts::has_changed(const Pattern& pattern) const {
 }
 
 std::vector<ChangeRow> PatternCounts::rows() const {
-  using Rank = std::tuple<bool, bool, bool, int, std::uint64_t, double, std::string>;
+  using Rank = std::tuple<bool, bool, bool, bool, bool, int, double, std::uint64_t, std::string>;
   std::multimap<Rank, ChangeRow> ranked;
   for (const auto& [key, pattern] : patterns_) {
     if (!has_changed(pattern)) continue;
@@ -144,13 +147,23 @@ std::vector<ChangeRow> PatternCounts::rows() const {
     row.example = quotable(example.ending.empty() ? example.line : example.line + " … " + example.ending, SIZE_MAX);
     row.is_routine = row.before > pattern.under_load && row.source == ChangeSource::kLog &&
                      (row.level == LogLevel::kInfo || row.count < kManyTimes * row.before);
+    // A node that no fault restarted did not write it because it started.
+    if (pattern.under_load == 0 && periods_.onset_s && row.first_s <= *periods_.onset_s &&
+        row.first_s > *periods_.onset_s - 2)
+      row.is_routine = row.is_routine && std::ranges::find_first_of(row.nodes, periods_.targets) != row.nodes.end();
     const bool lasts = (pattern.is_of_failure || 2 * pattern.slices.count() >= kOutageSlices) && !is_mere_field(row);
+    const bool is_near = periods_.onset_s ? pattern.from_onset_s <= kBeforeOnsetS : pattern.is_near_failure;
+    const bool is_on_node = std::ranges::find_first_of(row.nodes, periods_.nodes) != row.nodes.end();
+    row.is_aside = row.is_routine || is_mere_field(row) || (!lasts && !is_near && row.level == LogLevel::kInfo) ||
+                   (row.first_s > periods_.aftermath_s && row.source == ChangeSource::kLog);
     Rank rank{row.is_routine,
+              row.is_aside,
               !lasts,
-              !lasts && !pattern.is_near_failure,
+              !lasts && !is_near,
+              !is_on_node,
               -static_cast<int>(row.level),
+              std::floor(pattern.from_onset_s),
               UINT64_MAX - row.count,
-              row.first_s,
               row.message};
     if (!row.message.empty()) ranked.emplace(std::move(rank), std::move(row));
   }

@@ -3,6 +3,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,6 +13,9 @@
 #include "reports/changes/changes.h"
 
 namespace chamber {
+
+// A cause is looked for this long before the first failure.
+inline constexpr double kBeforeOnsetS = 5;
 
 // On the run's clock. Everything before the load is the bring-up.
 struct ChangePeriods {
@@ -23,6 +27,10 @@ struct ChangePeriods {
   double outage_until_s = 0;
   double failure_from_s = 0;
   double failure_until_s = 0;
+  std::optional<double> onset_s = {};  // the first failure of the leading group of requests, or a step's
+  std::set<std::string> nodes = {};    // of that group
+  std::set<std::string> targets = {};  // of the faults
+  double aftermath_s = std::numeric_limits<double>::infinity();
 };
 
 class PatternCounts {
@@ -44,7 +52,7 @@ class PatternCounts {
 
   void add(const Writer& writer, const LogEntry& entry, double at_s);
 
-  // In their order, without `during` and `is_of_target`.
+  // In their order, without `during`.
   [[nodiscard]] std::vector<ChangeRow> rows() const;
   // Entries since the first fault whose pattern had no room.
   [[nodiscard]] std::uint64_t uncounted() const { return uncounted_; }
@@ -59,6 +67,7 @@ class PatternCounts {
     std::bitset<kOutageSlices> slices = {};
     bool is_near_failure = false;
     bool is_of_failure = false;
+    double from_onset_s = std::numeric_limits<double>::infinity();  // of its nearest entry
   };
 
   [[nodiscard]] Pattern* pattern_for(const Writer& writer, const LogEntry& entry);

@@ -77,26 +77,6 @@ void count_output(std::string_view text, const PatternCounts::Writer& writer, do
   reader.finish();
 }
 
-void count_client_errors(const History& history, const std::vector<ErrorExample>& examples, PatternCounts& counts) {
-  std::map<std::pair<std::uint16_t, std::uint16_t>, std::pair<PatternCounts::Writer, LogEntry>> classes;
-  for (const ErrorExample& example : examples) {
-    const std::string answer = example.exchange.size() < 2 ? "" : "; the first was: " + example.exchange[1];
-    LogEntry entry{.line = example.error + answer, .pattern = classes.size(), .level = LogLevel::kError};
-    classes.try_emplace({history.find_name(example.workload).value_or(0), history.find_name(example.error).value_or(0)},
-                        PatternCounts::Writer(ChangeSource::kClient, example.workload), std::move(entry));
-  }
-  for (const auto* operations : {&history.operations, &history.probes}) {
-    for (const Operation& operation : *operations) {
-      if (operation.outcome == Outcome::kOk || operation.final) continue;
-      const auto known = classes.find({operation.workload, operation.error});
-      if (known == classes.end()) continue;
-      // A request that the first fault interrupted began before it.
-      const Instant at = operation.end == kNever ? operation.start : operation.end;
-      counts.add(known->second.first, known->second.second, seconds(at - history.origin));
-    }
-  }
-}
-
 // The first line of such a text is chamber's, and the others are the output of a program.
 void count_own_error(const std::string& text, double at_s, bool with_first_line, PatternCounts& counts) {
   const std::string first = text::first_line(text);
@@ -145,14 +125,19 @@ std::vector<std::string> count_logs(const History& history, const std::filesyste
 }
 
 void count_history(const History& history, const Report& report, PatternCounts& counts) {
-  const StepSpan* const failed = first_failed_step(report.commands.steps);
-  for (const StepSpan& step : report.commands.steps) {
-    // The answer has the output of that one whole.
-    if (!step.is_setup && &step != failed)
-      count_output(step.output, {ChangeSource::kCommand, step.title}, step.start_s + step.took_s, counts);
-  }
-  count_client_errors(history, report.errors, counts);
+  // The answer has the end of a failed step's output. Of any other output, only an error can be a cause.
   const auto time_of = [&](Instant at) { return seconds(at - history.origin); };
+  const StepSpan* const failed = first_failed_step(report.commands.steps);
+  for (const Event& note : history.events) {
+    if (note.kind != EventKind::kNote || !note.subject.starts_with(kStepOutputNote)) continue;
+    const PatternCounts::Writer writer(ChangeSource::kCommand, note.subject.substr(kStepOutputNote.size()));
+    if (failed != nullptr && failed->title == writer.node && failed->output.contains(note.detail)) continue;
+    EntryReader reader([&](const LogEntry& entry) {
+      if (entry.likely_level() != LogLevel::kInfo) counts.add(writer, entry, time_of(note.at));
+    });
+    reader.add(note.detail);
+    reader.finish();
+  }
   for (const FaultRecord& fault : fault_records(history)) {
     if (fault.disproof != nullptr && fault.kind != kStepKind) {
       count_own_error(fault.what + ": " + NotProvenNote::read(*fault.disproof).why, time_of(fault.disproof->at), true,

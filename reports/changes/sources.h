@@ -14,7 +14,7 @@ namespace chamber {
 [[nodiscard]] std::vector<std::string> count_logs(const History& history, const std::filesystem::path& folder,
                                                   const RunRecord& record, PatternCounts& counts);
 
-// The output of steps, the errors of clients, and the errors of chamber's own requests.
+// The errors in the output of steps, and those of chamber's own requests.
 void count_history(const History& history, const Report& report, PatternCounts& counts);
 
 }  // namespace chamber

@@ -61,7 +61,7 @@ TEST(ChangedDefaults, ComeFromTheConfigurationThatTheServersGet) {
               testing::IsSupersetOf({"ttl=21", "SCRAM iterations=1", "slowstart=3s", "downinter=300ms",
                                      "client_connection_check_interval=1s", "retries=2", "timeout check=1000ms"}));
   EXPECT_THAT(listed, testing::Each(testing::Not(testing::AnyOf("loop_wait=10", "fsync=on"))));
-  EXPECT_THAT(render_html(report), testing::HasSubstr("<code>ttl</code></th><td>21</td><td>30</td>"));
+  EXPECT_THAT(render_html(report), testing::HasSubstr("<code>ttl</code></td><td>21</td><td>30</td>"));
   for (NodeSpec& node : nodes) node.found.emplace();
   EXPECT_TRUE(changed_defaults_of(nodes).empty());
 }

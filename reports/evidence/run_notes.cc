@@ -81,12 +81,8 @@ std::vector<std::string> run_notes(const Report& report, Notes which) {
     notes.push_back(std::move(missing));
   if (!report.plan.tuning_note.empty()) notes.push_back(report.plan.tuning_note);
   if (!report.plan.stretch_note.empty()) notes.push_back(report.plan.stretch_note);
-  if (std::string scaled = scaled_limits_sentence(report); !scaled.empty()) notes.push_back(std::move(scaled));
+  if (!report.plan.scaled_limits_note.empty()) notes.push_back(report.plan.scaled_limits_note);
   return notes;
-}
-
-std::string scaled_limits_sentence(const Report& report) {
-  return report.plan.scaled_limits_note;
 }
 
 }  // namespace chamber

@@ -16,7 +16,4 @@ enum class Notes : std::uint8_t { kAll, kActionable };
 // catalogue of servers has their end of life.
 [[nodiscard]] std::vector<std::string> run_notes(const Report& report, Notes which = Notes::kAll);
 
-// Names the limits that grew with the servers' timeouts. Empty if none did. It is also one of run_notes().
-[[nodiscard]] std::string scaled_limits_sentence(const Report& report);
-
 }  // namespace chamber

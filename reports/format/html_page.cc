@@ -2,7 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <array>
+
 #include "harness/net/auth/base64.h"
+#include "reports/assets.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 
@@ -36,6 +39,28 @@ std::string with_units_joined(std::string_view body) {
 }
 
 }  // namespace
+
+std::string icon(Judgement judgement) {
+  // Shapes differ as well as colours: a tick, a cross, a question mark.
+  constexpr std::array<std::string_view, 3> kPaths = {"M4.7 8.3 7 10.6l4.4-5", "M5.4 5.4l5.2 5.2M10.6 5.4l-5.2 5.2",
+                                                      "M5.9 6.3a2.1 2.1 0 1 1 3 1.9c-.6.3-.9.7-.9 1.3M8 11.6v.1"};
+  return fmt::format(
+      "<svg class=\"icon\" viewBox=\"0 0 16 16\" aria-hidden=\"true\" fill=\"none\" stroke=\"currentColor\" "
+      "stroke-width=\"1.5\" stroke-linecap=\"round\" stroke-linejoin=\"round\"><circle cx=\"8\" cy=\"8\" r=\"7\"/>"
+      "<path d=\"{}\"/></svg>",
+      kPaths.at(static_cast<std::size_t>(judgement)));
+}
+
+Page plain_page(const std::string& title, const std::string& body) {
+  return {escape_markup(title), kReportStyle, kReportStyleSha256, {}, {}, "verdict", "Skip to the verdict", body, {}};
+}
+
+std::string header(const std::vector<std::string>& over, const std::string& title, const std::string& about) {
+  std::string out = "<header class=\"compact\">\n<p class=\"over\"><b>chamber</b>";
+  for (const std::string& one : over) out += fmt::format("<span>{}</span>", escape_markup(one));
+  return out + fmt::format("</p>\n<h1>{}</h1>\n<p class=\"about\">{}</p>\n</header>\n", escape_markup(title),
+                           escape_markup(about));
+}
 
 std::string fact(std::string_view name, const std::string& value, const std::string& beside) {
   return fmt::format("<div><dt>{}</dt><dd>{}<small>{}</small></dd></div>\n", name, escape_markup(value),

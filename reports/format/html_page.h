@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "harness/check/verdict.h"
+
 namespace chamber::html {
 
 struct Page {
@@ -19,6 +21,14 @@ struct Page {
   std::string data;  // JSON, for the script
 };
 [[nodiscard]] std::string page(const Page& page);
+
+[[nodiscard]] std::string icon(Judgement judgement);
+
+// A page without a script, in the style of a run's report. It skips to its verdict.
+[[nodiscard]] Page plain_page(const std::string& title, const std::string& body);
+// `over` stands above the title. All are text.
+[[nodiscard]] std::string header(const std::vector<std::string>& over, const std::string& title,
+                                 const std::string& about);
 
 // One headline figure in a <dl class="facts">. `name` is markup; `value` and `beside` are escaped.
 [[nodiscard]] std::string fact(std::string_view name, const std::string& value, const std::string& beside);

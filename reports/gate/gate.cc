@@ -11,7 +11,6 @@
 
 #include "harness/document/parse.h"
 #include "matrix/environment.h"
-#include "matrix/measure/variant.h"
 #include "reports/format/figures.h"
 #include "reports/gate/gate_rules.h"
 #include "reports/matrix/matrix_report.h"
@@ -157,7 +156,8 @@ class Judge {
     result.sources = evidence_.sources;
     result.left_out = evidence_.left_out;
     result.stand_ins = matrix::stand_ins_of(evidence_.cases);
-    result.setups = setups();
+    result.tested = what_was_tested(evidence_.cases);
+    result.setups = result.tested.settings;
     result.versions = versions_that_ran(evidence_.cases);
     for (const GateRule& rule : gate_.rules) result.rules.push_back(judge(rule));
     for (const gate::StandingRule& rule : gate::standing_rules()) {
@@ -175,27 +175,6 @@ class Judge {
   }
 
  private:
-  // "the environment live, upstream's timeouts (3 cases)"
-  [[nodiscard]] std::vector<std::string> setups() const {
-    std::map<std::string, std::size_t> counts;
-    for (const CaseResult* const test : cases_) {
-      if (test->attempts.empty() || test->attempts.back().facts.command.empty()) continue;
-      const std::string& command = test->attempts.back().facts.command;
-      const std::string name = test->values.size() > 1 ? test->values.front() : matrix::environment_of_command(command);
-      const bool is_named = !name.empty() && name != matrix::kAsWritten;
-      // A team's platform has timeouts of its own.
-      const bool is_on_platform =
-          command.find(" --on ") != std::string::npos && command.find(" --on kind") == std::string::npos;
-      const char* const timeouts = matrix::has_upstream_tuning(command) ? "upstream's timeouts"
-                                   : is_on_platform                     ? "your platform's timeouts"
-                                                                        : "chamber's fast timeouts";
-      ++counts[(is_named ? fmt::format("the environment {}, ", name) : "") + timeouts];
-    }
-    std::vector<std::string> lines;
-    for (const auto& [setup, count] : counts) lines.push_back(fmt::format("{} ({})", setup, plural(count, "case")));
-    return lines;
-  }
-
   static std::string text_of(const gate::Offender& offender) {
     return offender.test.empty() ? offender.what : offender.test + ": " + offender.what;
   }

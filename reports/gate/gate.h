@@ -25,6 +25,7 @@
 #include "matrix/result.h"
 #include "reports/gate/day.h"
 #include "reports/gate/gate_evidence.h"
+#include "reports/tested/tested.h"
 
 namespace chamber {
 
@@ -102,10 +103,15 @@ struct GateResult {
   std::vector<std::string> left_out = {};      // the combinations that are not cases, by matrix and reason
   std::vector<std::string> stand_ins = {};     // the components that a stand-in played
   std::vector<std::string> setups = {};        // one line for each environment and tuning
+  WhatWasTested tested = {};
 };
 
 // Over all results together: the release's matrix, a nightly one, a single run.
 [[nodiscard]] GateResult judge(const Gate& gate, const Evidence& evidence, Day today);
+
+// The sections that every format has. For the team, long lists are cut, and a rule says how to accept its failure.
+void add_gate_verdict(Document& document, const GateResult& result);
+void add_gate_rules(Document& document, const GateResult& result, bool is_for_team);
 
 [[nodiscard]] std::string render_gate_text(const GateResult& result);
 [[nodiscard]] std::string render_gate_markdown(const GateResult& result);

@@ -6,199 +6,135 @@
 #include <set>
 
 #include "matrix/run/violations.h"
-#include "reports/assets.h"
-#include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/format/html_page.h"
 #include "reports/gate/gate_record.h"
 #include "reports/matrix/matrix_report.h"
-#include "reports/run/html_parts.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
 
-template <typename Lines>
-std::string record_list(const Lines& lines) {
-  std::string items;
-  for (const std::string& line : lines) items += fmt::format("<li>{}</li>", escape_markup(line));
-  return items.empty() ? "" : "<ul class=\"lines\">" + items + "</ul>";
-}
-
-std::string record_section(std::string_view id, std::string_view title, const std::string& body) {
-  if (body.empty()) return "";
-  return fmt::format("<h2 id=\"{}\">{}</h2>\n<div class=\"card record\">{}</div>\n", id, title, body);
-}
-
-std::string record_mark(Judgement judgement, std::string_view word) {
-  return fmt::format("<span class=\"{}\">{}&nbsp;{}</span>", to_string(judgement), html::icon(judgement), word);
-}
-
-std::string decision_box(const GateResult& result) {
-  const auto count = [&](RuleVerdict verdict) {
-    return static_cast<std::uint64_t>(std::ranges::count(result.rules, verdict, &RuleResult::verdict));
+// An objective that is not met does not fail the gate if a waiver covers it, or if no rule asks for it.
+Phrase objective_result(const GateObjective& objective, const GateResult& result) {
+  if (!objective.met) return "";
+  if (*objective.met) return {"met", Phrase::kPass};
+  const auto is_among = [&](RuleVerdict verdict) {
+    return std::ranges::any_of(result.rules, [&](const RuleResult& rule) {
+      return rule.verdict == verdict && std::ranges::any_of(rule.offenders, [&](const std::string& offender) {
+               return objective.missed_by.contains(offender.substr(0, offender.find(": ")));
+             });
+    });
   };
-  const Judgement judgement = result.pass ? Judgement::kPass : Judgement::kFail;
-  std::string text = fmt::format("Rules met: {} of {}.", count(RuleVerdict::kPass), result.rules.size());
-  if (count(RuleVerdict::kFail) > 0) text += fmt::format(" Not met: {}.", count(RuleVerdict::kFail));
-  if (count(RuleVerdict::kWaived) > 0) text += fmt::format(" Not met, but waived: {}.", count(RuleVerdict::kWaived));
-  if (!result.stand_ins.empty())
-    text += fmt::format(" A stand-in replaced the real server of {}.", fmt::join(result.stand_ins, ", "));
-  return fmt::format(
-      "<section class=\"verdict {}\" id=\"decision\">{}<p class=\"word\">{}</p><p "
-      "class=\"headline\">{}</p></section>\n",
-      to_string(judgement), html::icon(judgement), result.pass ? "Passed" : "Failed", escape_markup(text));
+  if (!is_among(RuleVerdict::kFail) && is_among(RuleVerdict::kWaived)) return {"waived", Phrase::kDoubt};
+  return result.pass ? Phrase("not met, and not required", Phrase::kDoubt) : Phrase("not met", Phrase::kFail);
 }
 
-std::string objectives_table(const Gate& gate, const Evidence& evidence) {
-  std::string rows;
-  for (const GateObjective& one : objectives_of(gate, evidence)) {
-    const Judgement judgement = one.met.value_or(false) ? Judgement::kPass : Judgement::kFail;
-    rows += fmt::format(
-        "<tr><th scope=\"row\">{} of {}<p class=\"small soft\">{}, {}</p></th><td data-head=\"Objective\">{}</td><td "
-        "data-head=\"Measured\"><b>{}</b></td><td data-head=\"Previous release\">{}</td><td>{}</td></tr>\n",
-        one.kind, escape_markup(one.workload), escape_markup(one.scenario), plural(one.runs, "run"),
-        one.objective.empty() ? "none stated" : escape_markup(one.objective), escape_markup(one.measured),
-        one.previous.empty() ? "no figure" : escape_markup(one.previous),
-        one.met ? record_mark(judgement, *one.met ? "met" : "not&nbsp;met") : "");
+// "Puts objects and gets them back." Any other name is the team's own.
+std::string clients_of(const std::string& workload) {
+  const language::WorkloadSpec* const spec = language::standard_vocabulary().workload(workload);
+  return spec == nullptr ? workload : spec->doc.substr(0, spec->doc.find(". "));
+}
+
+void add_objectives(Document& document, const Gate& gate, const Evidence& evidence, const GateResult& result) {
+  const std::vector<GateObjective> all = objectives_of(gate, evidence);
+  document.heading("objectives", "Objectives");
+  if (all.empty()) return document.text("These results measure no RTO, RPO or availability objective.");
+  document.table({"Figure", "Test", "Objective", "Measured", "Previous release", "Result"});
+  for (const GateObjective& one : all) {
+    Lines test{one.about.empty() ? one.scenario : one.about,
+               {fmt::format("Load: {} ({})", clients_of(one.workload), plural(one.runs, "run")), Phrase::kSoft}};
+    for (const std::string& difference : one.differences) test.emplace_back("Differs: " + difference, Phrase::kItem);
+    document.row({one.kind,
+                  test,
+                  one.objective.empty() ? "none stated" : one.objective,
+                  {{one.measured, Phrase::kBold}},
+                  one.previous.empty() ? "no figure" : one.previous,
+                  {objective_result(one, result)}});
   }
-  if (rows.empty()) return "<p>These results measure no RTO, RPO or availability objective.</p>";
-  return "<table class=\"objectives\"><thead><tr><th scope=\"col\">Figure</th><th scope=\"col\">Objective</th><th "
-         "scope=\"col\">Measured</th><th scope=\"col\">Previous release</th><th "
-         "scope=\"col\">Result</th></tr></thead><tbody>\n" +
-         rows +
-         "</tbody></table><p class=\"small soft\">RTO is the longest time for which clients were not served. RPO is "
-         "the "
-         "stretch of acknowledged writes that was lost. Both are of the worst run. Availability is the share of "
-         "requests that were served while no fault was injected.</p>";
+  document.text(
+      {{"RTO is the longest time for which clients were not served. RPO is the stretch of acknowledged writes "
+        "that was lost. Both are of the worst run. Availability is the share of requests that were served while "
+        "no fault was injected.",
+        Phrase::kSoft}});
 }
 
-std::string lost_writes_list(const Evidence& evidence) {
-  std::vector<std::string> lines;
+void add_lost_writes(Document& document, const Evidence& evidence) {
+  document.heading("losses", "Lost writes");
+  document.table({"Test", "Loss"});
   std::map<LossState, std::uint64_t> counts;
+  bool has_loss = false;
   for (const matrix::CaseResult& test : evidence.cases) {
     for (const matrix::Attempt& attempt : test.attempts) {
+      Lines lines;
       for (const Downtime& one : attempt.facts.downtimes) {
         ++counts[one.data_loss.value_or(LossState::kNotChecked)];
-        const std::string count = one.lost_writes ? plural(*one.lost_writes, "acknowledged write") : "writes";
-        if (!one.losses.empty()) {
-          lines.push_back(fmt::format("{}: {} lost {}.", test.id, one.workload, losses_text(one.losses)));
-        } else if (matrix::has_lost_writes(one)) {
-          lines.push_back(fmt::format("{}: {} lost {}.", test.id, one.workload, count));
-        } else if (one.data_loss == LossState::kRolledBack) {
-          lines.push_back(fmt::format("{}: a restore was allowed to take back writes of {}.", test.id, one.workload));
-        }
+        const std::string count = one.lost_writes ? plural(*one.lost_writes, "acknowledged write") : "Writes";
+        const std::string loss = !one.losses.empty()                       ? losses_text(one.losses)
+                                 : matrix::has_lost_writes(one)            ? count
+                                 : one.data_loss == LossState::kRolledBack ? "A restore was allowed to take back writes"
+                                                                           : "";
+        if (!loss.empty()) lines.append_range(Lines{loss, {"Load: " + clients_of(one.workload), Phrase::kSoft}});
       }
       for (const std::string& loss : matrix::unaccepted_losses(attempt.facts))
-        lines.push_back(fmt::format("{}: {}.", test.id, loss.substr(0, loss.find(';'))));
+        lines.emplace_back(loss.substr(0, loss.find(';')));
+      if (!lines.empty()) document.row({{attempt.facts.about, {test.id, Phrase::kSoft}}, lines});
+      has_loss = has_loss || !lines.empty();
     }
   }
-  return (lines.empty() ? "<p>No run recorded a lost write.</p>" : record_list(lines)) +
-         fmt::format(
-             "<p class=\"small soft\">Workloads, counted once for each run: {} verified without a loss, {} "
-             "undecided, {} not checked for losses.</p>",
-             count_text(counts[LossState::kNone]), count_text(counts[LossState::kUnknown]),
-             count_text(counts[LossState::kNotChecked]));
+  document.text({has_loss ? "" : "No run recorded a lost write.",
+                 {fmt::format("Workloads, counted once for each run: {} verified without a loss, {} undecided, {} not "
+                              "checked for losses.",
+                              count_text(counts[LossState::kNone]), count_text(counts[LossState::kUnknown]),
+                              count_text(counts[LossState::kNotChecked])),
+                  Phrase::kSoft}});
 }
 
-std::string rules_table(const GateResult& result) {
-  std::string rows;
-  for (const RuleResult& rule : result.rules) {
-    std::string mark = record_mark(Judgement::kPass, "met");
-    if (rule.verdict == RuleVerdict::kFail) mark = record_mark(Judgement::kFail, "not&nbsp;met");
-    if (rule.verdict == RuleVerdict::kWaived) mark = record_mark(Judgement::kInconclusive, "waived");
-    std::vector<std::string> lines = rule.offenders;
-    for (const std::string& one : rule.undecided) lines.push_back("undecided: " + one);
-    rows += fmt::format(
-        "<tr><td class=\"judgement\">{}</td><td class=\"what\"><b>{}</b><p>{}</p><div "
-        "class=\"small\">{}</div></td></tr>\n",
-        mark, escape_markup(rule.says), escape_markup(rule.evidence), record_list(lines));
-  }
-  return "<table class=\"checks\"><tbody>\n" + rows + "</tbody></table>";
-}
-
-std::string waivers_list(const GateResult& result) {
-  std::set<std::string> used;
-  for (const RuleResult& rule : result.rules) used.insert(rule.waivers.begin(), rule.waivers.end());
-  return used.empty() ? "<p>No waiver was used.</p>" : record_list(used);
-}
-
-std::string remarks_list(const GateResult& result) {
-  std::vector<std::string> lines;
-  std::ranges::copy_if(result.notes, std::back_inserter(lines),
-                       [](const std::string& note) { return !note.starts_with("WAIVED: "); });
-  for (const std::string& one : result.not_required) lines.push_back("Not required, and not passed: " + one);
-  for (const std::string& one : result.flakes) lines.push_back("Needed a retry: " + one);
-  for (const std::string& one : result.left_out) lines.push_back("Left out: " + one);
-  return record_list(lines);
-}
-
-// Each distinct value with the number of runs that have it.
-template <typename Value>
-std::vector<std::string> values_of_runs(const Evidence& evidence, const Value& value_of) {
-  std::map<std::string, std::uint64_t> runs;
+// A line about a case begins with what its scenario tests.
+GateResult with_plain_names(GateResult result, const Evidence& evidence) {
+  std::map<std::string, std::string> names;
   for (const matrix::CaseResult& test : evidence.cases) {
-    for (const matrix::Attempt& attempt : test.attempts) {
-      const std::string value = value_of(attempt.facts, attempt.facts.origin.value_or(RunOrigin()));
-      ++runs[value.empty() ? "not recorded" : value];
-    }
+    const matrix::Attempt* const attempt = test.telling();
+    if (attempt != nullptr && !attempt->facts.about.empty()) names[test.id] = "“" + attempt->facts.about + "”";
   }
-  std::vector<std::string> lines;
-  for (const auto& [value, count] : runs) lines.push_back(fmt::format("{} ({})", value, plural(count, "run")));
-  return lines;
-}
-
-std::string environment_pairs(const Evidence& evidence, const GateResult& result, const GateInputs& inputs) {
-  using matrix::Facts;
-  std::string out;
-  const auto add = [&](const char* name, const std::vector<std::string>& lines) {
-    if (!lines.empty()) out += fmt::format("<dt>{}</dt><dd>{}</dd>\n", name, record_list(lines));
+  const auto rename = [&](std::string& line) {
+    const auto name = names.find(line.substr(0, line.find(": ")));
+    if (name != names.end())
+      line = fmt::format("{}{} ({})", name->second, line.substr(name->first.size() + 1), name->first);
   };
-  const auto digest_text = [](const FileDigest& file) { return file.path + ", SHA-256 " + file.sha256; };
-  add("Versions", result.versions);
-  add("Settings", result.setups);
-  add("Environment", values_of_runs(evidence, [](const Facts& facts, const RunOrigin&) { return facts.environment; }));
-  add("Git commit", values_of_runs(evidence, [](const Facts&, const RunOrigin& from) { return from.commit_text(); }));
-  add("Started by",
-      values_of_runs(evidence, [](const Facts&, const RunOrigin& from) { return from.ci_job + from.user; }));
-  add("Results", result.sources);
-  std::vector<std::string> files{digest_text(inputs.rules)};
-  std::ranges::transform(inputs.results, std::back_inserter(files), digest_text);
-  add("Input files", files);
-  return "<dl class=\"pairs small\">" + out + "</dl>";
+  for (RuleResult& rule : result.rules) std::ranges::for_each(rule.offenders, rename);
+  std::ranges::for_each(result.not_required, rename);
+  std::ranges::for_each(result.flakes, rename);
+  return result;
 }
 
 }  // namespace
 
 std::string render_gate_html(const Gate& gate, const Evidence& evidence, const GateResult& result,
                              const GateInputs& inputs) {
-  const std::string title =
-      escape_markup(inputs.release.empty() ? "Gate " + result.gate
-                                           : fmt::format("Release {} (gate: {})", inputs.release, result.gate));
+  Document document;
+  add_gate_verdict(document, result);
+  document.text(
+      {{"chamber injects faults into a platform under load, and measures what its clients see. This page "
+        "compares those measurements with the rules for a release.",
+        Phrase::kSoft}});
+  add_objectives(document, gate, evidence, result);
+  add_lost_writes(document, evidence);
+  add_gate_rules(document, with_plain_names(result, evidence), false);
+  result.tested.add_to(document);
+  std::vector<std::string> sources = result.sources;
+  for (const FileDigest& file : inputs.results) sources.push_back(file.path + ", SHA-256 " + file.sha256);
+  document.pair("Results", Lines().add(sources));
+  document.pair("Rules", inputs.rules.path + ", SHA-256 " + inputs.rules.sha256);
+  const std::string title = inputs.release.empty() ? "Gate " + result.gate
+                                                   : fmt::format("Release {} (gate: {})", inputs.release, result.gate);
   const bool has_previous = evidence.earlier && !evidence.earlier->release.empty();
-  std::string body = fmt::format(
-      "<header><p class=\"over\"><b>chamber</b><span>evaluated on {}</span><span>previous release: "
-      "{}</span></p>\n<h1>{}</h1><p class=\"about\">{}</p><p class=\"small soft\">chamber injects faults into a "
-      "platform "
-      "under load, and measures what its clients see. This page compares those measurements with the rules for a "
-      "release.</p></header>\n",
-      escape_markup(result.judged), has_previous ? escape_markup(evidence.earlier->release) : "none recorded", title,
-      escape_markup(result.about));
-  body += decision_box(result);
-  body += record_section("objectives", "Objectives", objectives_table(gate, evidence));
-  body += record_section("losses", "Lost writes", lost_writes_list(evidence));
-  body += record_section("rules", "Rules", rules_table(result));
-  body += record_section("waivers", "Waivers", waivers_list(result));
-  body += record_section("remarks", "Notes", remarks_list(result));
-  body += record_section("environment", "Versions and environment", environment_pairs(evidence, result, inputs));
-  return html::page({.title = fmt::format("{}: {}", title, result.pass ? "passed" : "failed"),
-                     .style = kReportStyle,
-                     .style_sha256 = kReportStyleSha256,
-                     .script = {},
-                     .script_sha256 = {},
-                     .skip = "objectives",
-                     .skip_text = "Skip to the objectives",
-                     .body = std::move(body),
-                     .data = {}});
+  const std::string header =
+      html::header({"evaluated on " + result.judged,
+                    "previous release: " + (has_previous ? evidence.earlier->release : "none recorded")},
+                   title, result.about);
+  return html::page(
+      html::plain_page(fmt::format("{}: {}", title, result.pass ? "passed" : "failed"), header + to_html(document)));
 }
 
 }  // namespace chamber

@@ -36,6 +36,7 @@ struct TimeMeasured {
   std::optional<double> limit_s;
   bool is_met = false;
   bool is_lower_bound = false;
+  const matrix::CaseResult* test = nullptr;
 };
 
 // Runs with different limits get different rows.
@@ -44,7 +45,7 @@ class TimeObjectives {
   TimeObjectives(const char* kind, const char* figure) : kind_(kind), figure_(figure) {}
 
   void add(const matrix::CaseResult& test, const std::string& workload, const TimeMeasured& measured) {
-    runs_[{scenario_of_case(test), workload, measured.limit_s}].push_back(measured);
+    runs_[{scenario_of_case(test), workload, measured.limit_s}].emplace_back(measured).test = &test;
   }
 
   void append_to(std::vector<GateObjective>& all, const Evidence& evidence) const {
@@ -62,6 +63,12 @@ class TimeObjectives {
                      .previous = before.empty() ? "" : time_text(std::ranges::max(before)),
                      .met = limit_s ? std::optional(std::ranges::all_of(runs, &TimeMeasured::is_met)) : std::nullopt,
                      .runs = runs.size()});
+      for (const TimeMeasured& run : runs) {
+        const matrix::Facts& facts = run.test->telling()->facts;
+        all.back().about = facts.about;
+        all.back().differences.insert_range(differences_for(facts.setup));
+        if (!run.is_met) all.back().missed_by.insert(run.test->id);
+      }
     }
   }
 
@@ -125,6 +132,7 @@ void add_availability(const GateRule& rule, const Evidence& evidence, std::vecto
     std::uint64_t served = 0;
     std::size_t runs = 0;
     std::set<std::string> scenarios;
+    std::set<std::string> differences;
   };
   std::map<std::string, Served> sums;
   for (const matrix::CaseResult& test : evidence.cases) {
@@ -135,6 +143,7 @@ void add_availability(const GateRule& rule, const Evidence& evidence, std::vecto
         sum.operations += service.operations;
         sum.served += service.served;
         ++sum.runs;
+        sum.differences.insert_range(differences_for(attempt->facts.setup));
         sum.scenarios.insert(scenario_of_case(test));
       }
     }
@@ -147,10 +156,17 @@ void add_availability(const GateRule& rule, const Evidence& evidence, std::vecto
         worst_before = std::min(worst_before.value_or(share), share);
     }
     const double share = 100 * static_cast<double>(sum.served) / static_cast<double>(sum.operations);
-    all.push_back(
-        {"Availability", sum.scenarios.size() == 1 ? *sum.scenarios.begin() : plural(sum.scenarios.size(), "scenario"),
-         workload, fmt::format("at least {} %", least), fmt::format("{:.3f} %", share),
-         worst_before ? fmt::format("{:.3f} % in its worst run", *worst_before) : "", share >= least, sum.runs});
+    all.push_back({"Availability",
+                   sum.scenarios.size() == 1 ? *sum.scenarios.begin() : plural(sum.scenarios.size(), "scenario"),
+                   workload,
+                   fmt::format("at least {} %", least),
+                   fmt::format("{:.3f} %", share),
+                   worst_before ? fmt::format("{:.3f} % in its worst run", *worst_before) : "",
+                   share >= least,
+                   sum.runs,
+                   "",
+                   sum.differences,
+                   {workload}});
   }
 }
 

@@ -241,7 +241,7 @@ TEST_F(GateOmissions, TheVersionsThatRanAreNamed) {
   result.cases[0].attempts[0].facts.engines = {"vault: vault 1.21.4"};
   const GateResult verdict = shipped_gate({result});
   EXPECT_THAT(verdict.versions, ElementsAre("vault 1.21.0 (23 runs), 1.21.4 (1 run)"));
-  EXPECT_THAT(render_gate_text(verdict), HasSubstr("1.21.4 (1 run)"));
+  EXPECT_THAT(render_gate_text(verdict), HasSubstr("Vault 1.21.4 (1 of 24 runs)"));
   EXPECT_THAT(render_gate_markdown(verdict), HasSubstr("1.21.4"));
 }
 

@@ -1,6 +1,7 @@
 // The record of a release, for a reader who does not know chamber and for the team's signing tools.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,9 @@ struct GateObjective {
   std::string previous;     // in the previous release; empty: not measured
   std::optional<bool> met;  // none: there is no objective, or no figure
   std::size_t runs = 0;
+  std::string about = {};                  // of the scenario; may be empty
+  std::set<std::string> differences = {};  // from the team's platform, that can change the figure
+  std::set<std::string> missed_by = {};    // the IDs of cases, or for a sum the workload
 };
 
 [[nodiscard]] std::vector<GateObjective> objectives_of(const Gate& gate, const Evidence& evidence);

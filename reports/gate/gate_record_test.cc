@@ -76,7 +76,7 @@ TEST_F(GateRecord, EachObjectiveStandsBesideItsValueAndThePreviousOne) {
   EXPECT_THAT(rows, testing::ElementsAre("RTO|at most 90 s|13.8 s|11 s|true", "RPO|at most 1 s|1.4 s||false"));
   EXPECT_THAT(render_gate_html(gate_, evidence_, result, inputs_),
               AllOf(HasSubstr("Release v2"), HasSubstr("previous release: v1"), HasSubstr(">Failed<"),
-                    HasSubstr("lost 10 acknowledged writes"), HasSubstr("&lt;ada&gt;"), Not(HasSubstr("<script"))));
+                    HasSubstr(">10 acknowledged writes"), HasSubstr("&lt;ada&gt;"), Not(HasSubstr("<script"))));
 }
 
 TEST_F(GateRecord, TheStatementHasTheVerdictAndTheDigests) {

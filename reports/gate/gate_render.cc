@@ -1,38 +1,22 @@
+#include <fmt/ranges.h>
+
+#include <ranges>
+
 #include "harness/document/json_value.h"
-#include "reports/format/escape.h"
-#include "reports/format/figures.h"
 #include "reports/gate/gate.h"
 #include "reports/matrix/matrix_report.h"
 
 namespace chamber {
 namespace {
 
-constexpr std::size_t kMostOffenders = 10;  // of one rule, for people; programs get all
-
-std::string_view sign(RuleVerdict verdict) {
-  return verdict == RuleVerdict::kPass ? "✅" : verdict == RuleVerdict::kFail ? "❌" : "⚠️";
-}
-
-// The first of them, each as a line, and how many more there are.
-template <typename Escape>
-std::string lines_of(const std::vector<std::string>& offenders, std::string_view bullet, const Escape& escape) {
-  std::string out;
-  for (std::size_t i = 0; i < std::min(offenders.size(), kMostOffenders); ++i) {
-    out += fmt::format("{}{}\n", bullet, escape(offenders[i]));
-  }
-  if (offenders.size() > kMostOffenders) {
-    out += fmt::format("{}and {} more\n", bullet, count_text(offenders.size() - kMostOffenders));
-  }
-  return out;
-}
-
-// Nothing else speaks of them when no rule fails.
-std::string not_required_text(const GateResult& result) {
-  return fmt::format("NOT REQUIRED AND NOT PASSED: {}", plural(result.not_required.size(), "case"));
-}
-
-std::string retried_text(const GateResult& result) {
-  return fmt::format("FLAKES: {} needed a retry", plural(result.flakes.size(), "case"));
+Document gate_summary(const GateResult& result, bool is_brief) {
+  Document document;
+  add_gate_verdict(document, result);
+  add_gate_rules(document, result, true);
+  result.tested.add_to(document, is_brief);
+  document.pair("Results", Lines().add(result.sources));
+  document.pair("Evaluated", is_brief ? "" : result.judged);
+  return document;
 }
 
 document::Shape<GateResult> result_shape() {
@@ -75,65 +59,53 @@ document::Shape<GateResult> result_shape() {
 
 }  // namespace
 
-std::string render_gate_text(const GateResult& result) {
-  constexpr std::string_view kBullet = "         - ";
-  std::string out = fmt::format("gate {}: {}{}\n", result.gate, result.pass ? "YES" : "NO",
-                                escape_terminal(stand_in_suffix(result.stand_ins)));
-  for (const std::string& source : result.sources) out += fmt::format("  of     {}\n", escape_terminal(source));
-  for (const std::string& setup : result.setups) out += fmt::format("  with   {}\n", escape_terminal(setup));
-  for (const std::string& versions : result.versions) out += fmt::format("  on     {}\n", escape_terminal(versions));
+void add_gate_verdict(Document& document, const GateResult& result) {
+  const auto count = [&](RuleVerdict verdict) {
+    return std::ranges::count(result.rules, verdict, &RuleResult::verdict);
+  };
+  std::string text = fmt::format("Rules met: {} of {}.", count(RuleVerdict::kPass), result.rules.size());
+  if (count(RuleVerdict::kFail) > 0) text += fmt::format(" Not met: {}.", count(RuleVerdict::kFail));
+  if (count(RuleVerdict::kWaived) > 0) text += fmt::format(" Waived: {}.", count(RuleVerdict::kWaived));
+  if (!result.stand_ins.empty())
+    text += fmt::format(" A stand-in replaced the real server of {}.", fmt::join(result.stand_ins, ", "));
+  document.verdict(result.pass ? Judgement::kPass : Judgement::kFail, result.pass ? "Passed" : "Failed", text,
+                   "gate " + result.gate + stand_in_suffix(result.stand_ins));
+}
+
+void add_gate_rules(Document& document, const GateResult& result, bool is_for_team) {
+  const std::size_t most = is_for_team ? 10 : SIZE_MAX;
+  document.heading("rules", "Rules of the gate " + result.gate);
   for (const RuleResult& rule : result.rules) {
-    out += fmt::format("  {:6} {}\n         {}\n", to_string(rule.verdict), escape_terminal(rule.says),
-                       escape_terminal(rule.evidence));
-    out += lines_of(rule.offenders, kBullet, escape_terminal);
-    out += lines_of(rule.undecided, "         ? undecided: ", escape_terminal);
-    if (!rule.accept.empty())
-      out += fmt::format("         To accept it, add to `waivers`: {}\n", escape_terminal(rule.accept));
-    if (rule.verdict == RuleVerdict::kFail && !rule.kind.empty())
-      out += fmt::format("         What it requires: chamber explain {}\n", rule.kind);
+    constexpr std::array kWords{"met", "not met", "waived"};
+    Lines lines{{rule.says, Phrase::kBold}, rule.evidence};
+    lines.add(rule.offenders, Phrase::kItem, most);
+    const auto undecided =
+        rule.undecided | std::views::transform([](const std::string& one) { return "undecided: " + one; });
+    lines.add(std::ranges::to<std::vector>(undecided), Phrase::kItem, most);
+    if (is_for_team && !rule.accept.empty())
+      lines.emplace_back("To accept it, add to `waivers`: " + rule.accept, Phrase::kCode);
+    if (is_for_team && rule.verdict == RuleVerdict::kFail && !rule.kind.empty())
+      lines.emplace_back("What it requires: chamber explain " + rule.kind, Phrase::kSoft);
+    document.pair({kWords.at(std::to_underlying(rule.verdict)), static_cast<Judgement>(rule.verdict)},
+                  std::move(lines));
   }
-  if (!result.not_required.empty()) {
-    out += fmt::format("  ! {}\n", not_required_text(result)) + lines_of(result.not_required, kBullet, escape_terminal);
-  }
-  if (!result.flakes.empty()) out += fmt::format("  ! {}\n", retried_text(result));
-  for (const std::string& flake : result.flakes) out += fmt::format("{}{}\n", kBullet, escape_terminal(flake));
-  for (const std::string& note : result.notes) out += fmt::format("  ! {}\n", escape_terminal(note));
-  if (!result.left_out.empty()) out += "  left out:\n";
-  for (const std::string& line : result.left_out) out += fmt::format("{}{}\n", kBullet, escape_terminal(line));
-  return out;
+  document.heading("not-required", "Not required, and not passed");
+  document.list(result.not_required, most);
+  document.heading("flakes", "Needed a retry");
+  document.list(result.flakes);
+  document.heading("remarks", "Waivers and notes");
+  document.list(result.notes);
+  document.heading("left-out", "Left out");
+  document.list(result.left_out);
+}
+
+// Nothing is wrapped, so that a waiver can be copied.
+std::string render_gate_text(const GateResult& result) {
+  return to_terminal(gate_summary(result, true), {.width = SIZE_MAX});
 }
 
 std::string render_gate_markdown(const GateResult& result) {
-  std::string out = fmt::format("## {} Gate {}: {}{}\n\n{}\n", result.pass ? "✅" : "❌", escape_markdown(result.gate),
-                                result.pass ? "yes" : "no", escape_markdown(stand_in_suffix(result.stand_ins)),
-                                escape_markdown(result.about));
-  for (const std::string& setup : result.setups) out += fmt::format("\nWith {}.\n", escape_markdown(setup));
-  if (!result.not_required.empty()) {
-    out +=
-        fmt::format("\n**{}**\n\n", not_required_text(result)) + lines_of(result.not_required, "- ", escape_markdown);
-  }
-  if (!result.flakes.empty()) out += fmt::format("\n**{}**\n\n", retried_text(result));
-  for (const std::string& flake : result.flakes) out += fmt::format("- {}\n", escape_markdown(flake));
-  for (const std::string& note : result.notes) out += fmt::format("\n> **{}**\n", escape_markdown(note));
-  out += "\n| | Rule | Evidence |\n|---|---|---|\n";
-  for (const RuleResult& rule : result.rules) {
-    out += fmt::format("| {} {} | {} | {} |\n", sign(rule.verdict), to_string(rule.verdict), escape_markdown(rule.says),
-                       escape_markdown(rule.evidence));
-  }
-  for (const RuleResult& rule : result.rules) {
-    if (rule.offenders.empty() && rule.undecided.empty()) continue;
-    out += fmt::format("\n**{}** ({}):\n\n", escape_markdown(rule.says), to_string(rule.verdict));
-    out += lines_of(rule.offenders, "- ", escape_markdown) + lines_of(rule.undecided, "- undecided: ", escape_markdown);
-    if (!rule.accept.empty())
-      out += fmt::format("\nTo accept it, add to `waivers`: {}\n", escape_markdown(rule.accept));
-  }
-  if (!result.left_out.empty()) out += "\nLeft out:\n\n";
-  for (const std::string& line : result.left_out) out += fmt::format("- {}\n", escape_markdown(line));
-  if (!result.sources.empty()) out += "\nEvaluated on " + result.judged + ":\n\n";
-  for (const std::string& source : result.sources) out += fmt::format("- {}\n", escape_markdown(source));
-  if (!result.versions.empty()) out += "\nVersions:\n\n";
-  for (const std::string& versions : result.versions) out += fmt::format("- {}\n", escape_markdown(versions));
-  return out;
+  return to_markdown(gate_summary(result, false));
 }
 
 std::string render_gate_json(const GateResult& result) {

@@ -48,6 +48,16 @@ std::string render_gate_statement(const Evidence& evidence, const GateResult& re
   Json predicate{
       {"result", result.pass ? passed : "FAILED"},
       {"configuration", Json::array({resource_descriptor(inputs.rules.path, "sha256", inputs.rules.sha256)})}};
+  // A file that differs between runs is there with each of its digests.
+  std::set<std::pair<std::string, std::string>> files;
+  for (const matrix::CaseResult& test : evidence.cases) {
+    for (const matrix::Attempt& attempt : test.attempts) {
+      for (const FileDigest& file : attempt.facts.origin.value_or(RunOrigin()).files)
+        files.emplace(file.path, file.sha256);
+    }
+  }
+  for (const auto& [path, sha256] : files)
+    predicate["configuration"].push_back(resource_descriptor(path, "sha256", sha256));
   if (!inputs.ci_job.empty()) predicate["url"] = inputs.ci_job;
   predicate["passedTests"] = rules_with(RuleVerdict::kPass);
   predicate["warnedTests"] = waived;

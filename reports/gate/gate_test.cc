@@ -198,7 +198,7 @@ TEST(ReleaseGate, WhatFailedAndNobodyRequiresIsTold) {
   EXPECT_TRUE(verdict.pass);
   EXPECT_THAT(verdict.not_required, ElementsAre(HasSubstr("failed: linearizable vault.register")));
   for (const std::string& text : {render_gate_text(verdict), render_gate_markdown(verdict)}) {
-    EXPECT_THAT(text, HasSubstr("NOT REQUIRED AND NOT PASSED: 1 case"));
+    EXPECT_THAT(text, HasSubstr("Not required, and not passed\n"));
     EXPECT_THAT(text, HasSubstr("Key k4"));
   }
 }

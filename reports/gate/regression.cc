@@ -10,7 +10,6 @@
 #include "harness/check/kinds.h"
 #include "matrix/matrix.h"
 #include "matrix/measure/statistics.h"
-#include "matrix/measure/variant.h"
 #include "reports/format/figures.h"
 #include "reports/gate/versions.h"
 
@@ -150,8 +149,8 @@ std::string setup_of(const matrix::CaseResult& test) {
   if (values.size() < kFewestAxes) return "";
   std::size_t phase = values.size() - 2;
   if (values[phase] == matrix::kHealthy || values[phase] == matrix::kBroken) --phase;
-  const std::string command = test.attempts.empty() ? "" : test.attempts.back().facts.command;
-  return setup_of(values[0], values[1], values[2], values[phase], matrix::variant_with_tuning(test.variant, command));
+  return setup_of(values[0], values[1], values[2], values[phase],
+                  test.attempts.empty() ? test.variant : test.attempts.back().facts.setup.with_tuning(test.variant));
 }
 
 std::string without_variant(const std::string& setup) {

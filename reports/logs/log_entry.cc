@@ -326,7 +326,6 @@ void EntryReader::add(std::string_view line, std::uint64_t offset) {
   entry_.ending.clear();
   entry_.pattern = pattern_of(parts.error, pattern_of(parts.message));
   entry_.level = parts.level;
-  entry_.has_error = !parts.error.empty();
   entry_.stamp = parts.stamp;
   entry_.offset = offset;
   has_entry_ = true;

@@ -21,7 +21,6 @@ struct LogEntry {
   std::uint64_t pattern = 0;
   std::optional<LogLevel> level = {};  // none: it states none
   std::optional<LogStamp> stamp = {};
-  bool has_error = false;    // as a field of its own
   std::uint64_t offset = 0;  // as given to EntryReader::add()
 
   // Without a stated level, a word such as "failed" makes it an error.

@@ -81,23 +81,13 @@ class DotChart {
 };
 
 std::string downtime_card(const matrix::DowntimeSummary& summary) {
-  std::string out = fmt::format("<section class=\"card spread\"><h3>{}</h3>\n<div class=\"scroll\"><table><thead><tr>",
-                                escape_markup(downtime_view::title(summary)));
-  const auto rows = downtime_view::table(summary);
-  for (const std::string& column : rows.front()) out += fmt::format("<th scope=\"col\">{}</th>", column);
-  out += "</tr></thead><tbody>\n";
-  for (std::size_t i = 1; i < rows.size(); ++i) {
-    out += "<tr>";
-    for (const std::string& cell : rows[i]) out += fmt::format("<td>{}</td>", escape_markup(cell));
-    out += "</tr>\n";
-  }
-  out += "</tbody></table>\n";
+  Document card;
+  downtime_view::add_table(card, summary);
   if (std::ranges::any_of(summary.variants, [](const auto& one) { return one.worst_s > 0; }))
-    out += DotChart(summary).svg();
-  out += "</div>\n";
-  for (const std::string& line : downtime_view::sentences(summary))
-    out += fmt::format("<p class=\"small\">{}</p>\n", escape_markup(line));
-  return out + "</section>\n";
+    card.chart("<div class=\"scroll\">" + DotChart(summary).svg() + "</div>");
+  card.text(Lines().add(downtime_view::sentences(summary), Phrase::kSoft));
+  return fmt::format("<section class=\"card spread\"><h3>{}</h3>\n{}</section>\n",
+                     escape_markup(downtime_view::title(summary)), to_html(card));
 }
 
 }  // namespace

@@ -24,10 +24,6 @@ std::string variant_name(const VariantSummary& variant) {
   return variant.label.empty() ? "all runs" : variant.label;
 }
 
-std::string padded_cell(const std::string& text, std::size_t width) {
-  return text + std::string(width - std::min(width, utf8::length(text)), ' ');
-}
-
 std::string runs_cell(const VariantSummary& variant) {
   std::vector<std::string> notes;
   if (variant.inconclusive > 0) notes.push_back(fmt::format("{} inconclusive", variant.inconclusive));
@@ -103,18 +99,18 @@ std::string dot_plot(const DowntimeSummary& summary) {
   return out + fmt::format("    0{:>{}g} s\n    {}\n\n", end_s, kPlotColumns - 3, kDotLegend);
 }
 
-std::string aligned_downtime_table(const DowntimeSummary& summary) {
-  const auto rows = downtime_view::table(summary);
-  std::vector<std::size_t> widths(rows.front().size());
-  for (const auto& row : rows) {
-    for (std::size_t i = 0; i + 1 < row.size(); ++i) widths[i] = std::max(widths[i], utf8::length(row[i]));
-  }
+std::string downtime_as_text(const matrix::MatrixResult& result, std::string (*render)(const Document&)) {
+  const auto [shown, rest] = downtime_view::selected(result, kMostDowntimeRows);
   std::string out;
-  for (const auto& row : rows) {
-    for (std::size_t i = 0; i < row.size(); ++i) out += "  " + padded_cell(escape_terminal(row[i]), widths[i]);
-    out += "\n";
+  for (const DowntimeSummary& summary : shown) {
+    Document table;
+    table.heading("", downtime_view::title(summary));
+    downtime_view::add_table(table, summary);
+    Document sentences;
+    sentences.list(downtime_view::sentences(summary));
+    out += render(table) + dot_plot(summary) + render(sentences);
   }
-  return out;
+  return rest.empty() ? out : fmt::format("{}\n{}\n", out, rest);
 }
 
 }  // namespace
@@ -147,18 +143,18 @@ bool has_repeats(const DowntimeSummary& summary) {
   return std::ranges::any_of(summary.variants, [](const VariantSummary& one) { return one.runs.size() > 1; });
 }
 
-std::vector<std::vector<std::string>> table(const DowntimeSummary& summary) {
-  std::vector<std::vector<std::string>> rows;
-  rows.emplace_back(kColumns.begin(), kColumns.end());
-  for (const VariantSummary& variant : summary.variants) {
-    const Cells row = cells(variant);
-    rows.emplace_back(row.begin(), row.end());
-  }
-  if (has_repeats(summary)) return rows;
-  constexpr int kMedian = 2;  // Best and Worst follow it
-  for (auto& row : rows) row.erase(row.begin() + kMedian + 1, row.begin() + kMedian + 3);
-  rows.front()[kMedian] = "Downtime";
-  return rows;
+void add_table(Document& document, const DowntimeSummary& summary) {
+  const auto shown = [is_whole = has_repeats(summary)](const auto& row) {
+    constexpr int kMedian = 2;  // Best and Worst follow it
+    std::vector<Lines> kept;
+    for (const auto& cell : row) kept.emplace_back(std::string(cell));
+    if (is_whole) return kept;
+    kept.erase(kept.begin() + kMedian + 1, kept.begin() + kMedian + 3);
+    if (row[kMedian] == kColumns[kMedian]) kept[kMedian] = "Downtime";
+    return kept;
+  };
+  document.table(shown(kColumns));
+  for (const VariantSummary& variant : summary.variants) document.row(shown(cells(variant)));
 }
 
 Selection selected(const matrix::MatrixResult& result, std::size_t most_rows) {
@@ -229,37 +225,11 @@ TimeAxis axis(const DowntimeSummary& summary) {
 }  // namespace downtime_view
 
 std::string downtime_for_terminal(const matrix::MatrixResult& result) {
-  const auto [shown, rest] = downtime_view::selected(result, kMostDowntimeRows);
-  std::string out;
-  for (const DowntimeSummary& summary : shown) {
-    out += fmt::format("{}\n{}{}", escape_terminal(downtime_view::title(summary)), aligned_downtime_table(summary),
-                       dot_plot(summary));
-    for (const std::string& line : downtime_view::sentences(summary))
-      out += fmt::format("  {}\n", escape_terminal(line));
-    out += "\n";
-  }
-  return rest.empty() ? out : out + rest + "\n";
+  return downtime_as_text(result, [](const Document& part) { return to_terminal(part, {.width = SIZE_MAX}); });
 }
 
 std::string downtime_markdown(const matrix::MatrixResult& result) {
-  const auto [shown, rest] = downtime_view::selected(result, kMostDowntimeRows);
-  std::string out;
-  for (const DowntimeSummary& summary : shown) {
-    out += fmt::format("\n**{}**\n\n", escape_markdown(downtime_view::title(summary)));
-    const auto rows = downtime_view::table(summary);
-    for (const auto& row : rows) {
-      for (const std::string& cell : row)
-        out += fmt::format("| {} ", &row == &rows.front() ? cell : escape_markdown(cell));
-      out += "|\n";
-      if (&row == &rows.front())
-        out += fmt::format("|---|{}|\n", fmt::join(std::vector<std::string>(row.size() - 1, "--:"), "|"));
-    }
-    const std::string plot = dot_plot(summary);
-    out += plot.empty() ? "\n" : plot;
-    for (const std::string& line : downtime_view::sentences(summary))
-      out += fmt::format("- {}\n", escape_markdown(line));
-  }
-  return rest.empty() ? out : fmt::format("{}\n{}\n", out, rest);
+  return downtime_as_text(result, [](const Document& part) { return "\n" + to_markdown(part); });
 }
 
 }  // namespace chamber

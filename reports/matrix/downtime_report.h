@@ -4,6 +4,7 @@
 #include <array>
 
 #include "matrix/measure/summary.h"
+#include "reports/format/document.h"
 
 namespace chamber {
 
@@ -18,8 +19,8 @@ inline constexpr std::array<std::string_view, 7> kColumns = {"Variant", "Runs", 
                                                              "Worst",   "Lost writes", "Met the limit"};
 using Cells = std::array<std::string, kColumns.size()>;
 [[nodiscard]] Cells cells(const matrix::VariantSummary& variant);
-// The heading, then a row for each variant. Where no variant has two runs, one column replaces median, best and worst.
-[[nodiscard]] std::vector<std::vector<std::string>> table(const matrix::DowntimeSummary& summary);
+// A row for each variant. Where no variant has two runs, one column replaces median, best and worst.
+void add_table(Document& document, const matrix::DowntimeSummary& summary);
 [[nodiscard]] bool has_repeats(const matrix::DowntimeSummary& summary);
 
 struct Selection {

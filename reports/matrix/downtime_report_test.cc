@@ -34,7 +34,7 @@ TEST(DowntimeReport, OneRunHasNoStatistics) {
     EXPECT_THAT(text,
                 AllOf(HasSubstr("Lost writes"), testing::Not(testing::ContainsRegex("Median|Best|Worst|interval"))));
   EXPECT_THAT(downtime_markdown(result),
-              HasSubstr("| Downtime | Lost writes | Met the limit |\n|---|--:|--:|--:|--:|\n"));
+              HasSubstr("| Downtime | Lost writes | Met the limit |\n|---|---|---|---|---|\n"));
   add_repeats(result, "two", {1.5, 1.6});
   EXPECT_THAT(downtime_for_terminal(result), AllOf(HasSubstr("Median"), HasSubstr("Worst")));
 }

@@ -10,8 +10,8 @@
 namespace chamber {
 namespace {
 
-std::vector<std::string> lines_or(const std::vector<std::string>& lines, const char* otherwise) {
-  return lines.empty() ? std::vector<std::string>{otherwise} : lines;
+Lines lines_or(const std::vector<std::string>& lines, const char* otherwise) {
+  return lines.empty() ? Lines(otherwise) : Lines().add(lines, Phrase::kPlain);
 }
 
 std::string impact_title(const matrix::CaseResult& test, const std::vector<std::size_t>& axes) {
@@ -25,27 +25,34 @@ std::string impact_title(const matrix::CaseResult& test, const std::vector<std::
 
 }  // namespace
 
-std::vector<ImpactRow> impact_rows(const matrix::MatrixResult& result) {
-  const std::vector<std::size_t> axes = varying_axes(result.cases);
-  std::vector<ImpactRow> rows;
-  bool has_platform = false;
+bool add_impacts(Document& document, const matrix::MatrixResult& result, std::size_t most_rows) {
+  using matrix::Status;
+  std::vector<const matrix::CaseResult*> cases;
   for (const matrix::CaseResult& test : result.cases) {
-    const matrix::Attempt* const attempt = test.telling();
-    if (attempt == nullptr || !attempt->facts.impact) continue;
-    const matrix::Impact& impact = *attempt->facts.impact;
-    has_platform = has_platform || impact.has_platform;
-    rows.push_back(
-        {.test = &test,
-         .title = impact_title(test, axes),
-         .columns = {lines_or(impact.faults, "no fault"), impact.clients, lines_or(impact.downtime, "not measured"),
-                     lines_or(impact.data_lost, "not checked"), impact.fixes}});
+    if (test.telling() != nullptr && test.telling()->facts.impact) cases.push_back(&test);
   }
-  if (!has_platform) return {};
-  const auto rank = [](const ImpactRow& row) {
-    return std::pair(row.test->status != matrix::Status::kFailed, row.test->status == matrix::Status::kPassed);
-  };
-  std::ranges::stable_sort(rows, {}, rank);
-  return rows;
+  if (std::ranges::none_of(cases, [](const auto* test) { return test->telling()->facts.impact->has_platform; }))
+    return false;
+  std::ranges::stable_sort(cases, {}, [](const auto* test) {
+    return std::pair(test->status != Status::kFailed, test->status == Status::kPassed);
+  });
+  const std::vector<std::size_t> axes = varying_axes(result.cases);
+  document.heading("impact", "What failures do to your platform");
+  document.table({"Failure", "What clients saw", "Downtime", "Data lost", "What to change"});
+  for (const matrix::CaseResult* const test : std::span(cases).first(std::min(cases.size(), most_rows))) {
+    const matrix::Impact& impact = *test->telling()->facts.impact;
+    Phrase title(fmt::format("{}: {}", to_string(test->status), impact_title(*test, axes)),
+                 test->status == Status::kPassed   ? Phrase::kPass
+                 : test->status == Status::kFailed ? Phrase::kFail
+                                                   : Phrase::kDoubt);
+    title.link = test->telling()->link();
+    Lines failure{title};
+    failure.append_range(lines_or(impact.faults, "no fault"));
+    document.row({failure, lines_or(impact.clients, ""), lines_or(impact.downtime, "not measured"),
+                  lines_or(impact.data_lost, "not checked"), lines_or(impact.fixes, "")});
+  }
+  if (cases.size() > most_rows) document.text(fmt::format("{} more are in the report.", cases.size() - most_rows));
+  return true;
 }
 
 }  // namespace chamber

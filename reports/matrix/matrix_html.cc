@@ -45,40 +45,10 @@ std::string_view style_of(Status status) {
   return "inconclusive";
 }
 
-// Its colour and sign; the word tells an error from a failure.
-Judgement judgement_of(const MatrixResult& result) {
-  const std::string_view verdict = result.verdict();
-  if (verdict == "pass") return Judgement::kPass;
-  return verdict == "fail" || verdict == "error" ? Judgement::kFail : Judgement::kInconclusive;
-}
-
-std::string word_of(const MatrixResult& result) {
-  if (result.is_measurement && result.exit_code() == 0) return "Measured";
-  std::string word(result.verdict());
-  word.front() = static_cast<char>(word.front() - 'a' + 'A');
-  return word;
-}
-
 double case_seconds(const MatrixResult& result) {
   double sum = 0;
   for (const CaseResult& test : result.cases) sum += test.seconds();
   return sum;
-}
-
-std::string head(const MatrixResult& result) {
-  std::string out = fmt::format(
-      "<header>\n<p class=\"over\"><b>chamber</b><span>{}</span><span>matrix, plan {}</span></p>\n<h1>{}</h1>\n",
-      escape_markup(result.started), escape_markup(result.digest), escape_markup(result.matrix));
-  if (!result.about.empty()) out += fmt::format("<p class=\"about\">{}</p>\n", escape_markup(result.about));
-  const Judgement judgement = judgement_of(result);
-  out += fmt::format(
-      "</header>\n<section class=\"verdict {0}\" aria-label=\"Verdict\"><span class=\"{0}\">{1}</span><div><p "
-      "class=\"word {0}\" id=\"verdict\">{2}</p><div class=\"why\"><p>{3}</p></div></div></section>\n",
-      to_string(judgement), html::icon(judgement), word_of(result), escape_markup(cases_text(result)));
-  if (result.of > 1) {
-    out += fmt::format("<p class=\"notice\"><b>One shard.</b> This is shard {} of {}.</p>\n", result.shard, result.of);
-  }
-  return out;
 }
 
 std::string figures(const MatrixResult& result) {
@@ -122,26 +92,6 @@ std::string group_html(const CauseGroup& group, const CaseNames& names) {
   return out + "</p></li>\n";
 }
 
-std::string impact_html(const MatrixResult& result) {
-  const std::vector<ImpactRow> rows = impact_rows(result);
-  if (rows.empty()) return "";
-  std::string out = "<h2>What failures do to your platform</h2>\n<div class=\"card scroll\"><table><thead><tr>";
-  for (const std::string_view column : kImpactColumns) out += fmt::format("<th scope=\"col\">{}</th>", column);
-  out += "</tr></thead><tbody>\n";
-  for (const ImpactRow& row : rows) {
-    std::string lead = fmt::format("{} <b class=\"{}\">{}</b>", link_of(*row.test, row.title),
-                                   style_of(row.test->status), to_string(row.test->status));
-    out += "<tr>";
-    for (const std::vector<std::string>& lines : row.columns) {
-      out += "<td class=\"small\">" + std::exchange(lead, "");
-      for (const std::string& line : lines) out += fmt::format("<div>{}</div>", escape_markup(line));
-      out += "</td>";
-    }
-    out += "</tr>\n";
-  }
-  return out + "</tbody></table></div>\n";
-}
-
 std::string causes(const std::vector<CauseGroup>& groups, const CaseNames& names) {
   if (groups.empty()) return "";
   std::string out = "<h2 id=\"causes\">Failures by cause</h2>\n<ul class=\"causes\">\n";
@@ -152,19 +102,6 @@ std::string causes(const std::vector<CauseGroup>& groups, const CaseNames& names
                        count_text(groups.size() - kMostOnPage));
   }
   return out;
-}
-
-std::string notices_html(const MatrixResult& result, const CaseNames& names) {
-  const std::vector<std::string> notices = matrix_notices(result, names);
-  if (notices.empty()) return "";
-  std::string out = "<h2>Notes, known defects and checks that are not enforced</h2>\n<ul class=\"evidence\">\n";
-  for (std::size_t i = 0; i < std::min(notices.size(), kMostOnPage); ++i) {
-    out += fmt::format("<li>{}</li>\n", escape_markup(notices[i]));
-  }
-  if (notices.size() > kMostOnPage) {
-    out += fmt::format("<li>{} more are in {}.</li>\n", count_text(notices.size() - kMostOnPage), kMatrixResultFile);
-  }
-  return out + "</ul>\n";
 }
 
 // What the script fills.
@@ -178,26 +115,6 @@ std::string places(const CaseNames& names) {
          "<div class=\"scroll\" id=\"map\"></div>\n<ul class=\"legend\" id=\"map-legend\"></ul>\n"
          "<h3 id=\"list-head\" tabindex=\"-1\">Selected cases</h3>\n<div class=\"scroll\" "
          "id=\"list\"></div>\n";
-}
-
-std::string left_out(const MatrixResult& result) {
-  if (result.left_out.empty()) return "";
-  std::string out =
-      "<h2>Excluded combinations</h2>\n<div class=\"card scroll\"><table><thead><tr><th "
-      "scope=\"col\">Combinations</th><th scope=\"col\">Reason</th><th scope=\"col\">Example"
-      "</th></tr></thead><tbody>\n";
-  for (const matrix::LeftOut& group : result.left_out) {
-    std::string examples;
-    for (const std::string& example : group.examples) {
-      examples += fmt::format("{}<code>{}</code>", examples.empty() ? "" : "<br>", escape_markup(example));
-    }
-    for (const std::string& scenario : group.scenarios) {
-      examples += fmt::format("<br>no case of <code>{}</code>", escape_markup(scenario));
-    }
-    out += fmt::format("<tr><td class=\"number\">{}</td><td>{}</td><td class=\"small\">{}</td></tr>\n",
-                       count_text(group.count), escape_markup(group.because), examples);
-  }
-  return out + "</tbody></table></div>\n";
 }
 
 // Texts that many cases share, once each.
@@ -254,21 +171,23 @@ std::string data_of(const MatrixResult& result, const CaseNames& names) {
 
 std::string render_matrix_html(const MatrixResult& result) {
   const CaseNames names(result);
-  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), word_of(result)),
+  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), result.verdict()),
                   .style = kMatrixStyle,
                   .style_sha256 = kMatrixStyleSha256,
                   .script = kMatrixScript,
                   .script_sha256 = kMatrixScriptSha256,
                   .skip = "map-head",
                   .skip_text = "Skip to the cases",
-                  .body = head(result),
+                  .body = html::header({result.started, "matrix, plan " + result.digest}, result.matrix, result.about),
                   .data = data_of(result, names)};
-  page.body += (result.is_measurement ? downtime_html(result) : impact_html(result)) + figures(result);
-  page.body += causes(group_by_cause(result), names);
-  page.body += places(names);
-  page.body += notices_html(result, names);
-  if (!result.is_measurement) page.body += downtime_html(result);
-  page.body += left_out(result);
+  Document document;
+  add_matrix_verdict(document, result);
+  if (result.is_measurement) document.chart(downtime_html(result));
+  if (!result.is_measurement) add_impacts(document, result, SIZE_MAX);
+  document.chart(figures(result) + causes(group_by_cause(result), names) + places(names));
+  if (!result.is_measurement) document.chart(downtime_html(result));
+  add_matrix_notes(document, result, names);
+  page.body += to_html(document);
   page.body += fmt::format("<footer>On {} cores with {} of memory.</footer>\n", result.host.cpus,
                            bytes_text(static_cast<std::uint64_t>(result.host.memory_mib * 1024 * 1024)));
   return html::page(page);

@@ -7,6 +7,7 @@
 
 #include "harness/base/result.h"
 #include "matrix/result.h"
+#include "reports/format/document.h"
 #include "reports/matrix/case_names.h"
 
 namespace chamber {
@@ -41,6 +42,10 @@ struct CauseGroup {
 
 // "112 of 120 cases passed, 3 failed, 5 were not run; 2 flakes", and the stand-ins that ran.
 [[nodiscard]] std::string cases_text(const matrix::MatrixResult& result);
+
+// The sections that the page and the summary share.
+void add_matrix_verdict(Document& document, const matrix::MatrixResult& result);
+void add_matrix_notes(Document& document, const matrix::MatrixResult& result, const CaseNames& names);
 
 // One page: heat map, filters, every case with the way to its run.
 [[nodiscard]] std::string render_matrix_html(const matrix::MatrixResult& result);

@@ -61,8 +61,8 @@ TEST(MatrixReport, ShowsBuiltInCasesBesideAPlatformAndTellsThemApart) {
 
   result.cases[1].attempts[0].facts.impact = {{"kill"}, {"3 failed"}, {"9 s"}, {"none"}, {}, true};
   const std::string summary = render_matrix_markdown(result);
-  EXPECT_THAT(summary, HasSubstr("(patroni, minimal): kill | 9 failed | 30 s |"));
-  EXPECT_THAT(summary, HasSubstr("(operator, minimal): kill | 3 failed | 9 s |"));
+  EXPECT_THAT(summary, HasSubstr("(patroni, minimal); kill | 9 failed | 30 s |"));
+  EXPECT_THAT(summary, HasSubstr("(operator, minimal); kill | 3 failed | 9 s |"));
 }
 
 TEST(MatrixReport, GroupsByCauseFailuresFirst) {
@@ -95,7 +95,7 @@ TEST(MatrixReport, MarkdownShowsTheMapTheCausesAndTheFlakes) {
   const std::string text = render_matrix_markdown(test_mixed_matrix());
   EXPECT_THAT(text, HasSubstr("❌ fail: matrix release"));
   EXPECT_THAT(text, HasSubstr("| production |"));
-  EXPECT_THAT(text, HasSubstr("**Flakes**"));
+  EXPECT_THAT(text, HasSubstr("#### Flakes"));
   EXPECT_THAT(render_matrix_markdown(test_matrix()), HasSubstr("✅ pass"));
   EXPECT_THAT(render_matrix_markdown(test_matrix()), Not(HasSubstr("Flakes")));
 }

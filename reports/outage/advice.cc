@@ -17,13 +17,13 @@ OutageAdvice outage_advice(const OutageSpan& outage) {
   const OutagePart& longest = *std::ranges::max_element(
       outage.parts, {}, [&](const OutagePart& part) { return std::pair(sums_s.at(part.phase), part.length_s()); });
 
-  if (longest.phase == OutagePhase::kUnattributed) return {};
+  if (longest.phase == OutagePhase::kUnattributed || longest.phase == OutagePhase::kStep) return {};
   OutageAdvice advice{fmt::format("The longest part is {}, which {}.", phase_label(longest.phase), longest.evidence),
                       longest.next, longest.overrides, longest.lacked_api};
-  if (!longest.setting.empty()) {
-    advice.cause +=
-        fmt::format(" It depends on {}{}.", longest.setting, longest.value.empty() ? "" : " (" + longest.value + ")");
-  }
+  if (longest.setting.empty()) return advice;
+  const std::string setting = longest.setting + (longest.value.empty() ? "" : " (" + longest.value + ")");
+  advice.cause += fmt::format(" It depends on {}.", setting);
+  advice.setting = fmt::format("The longest part, {}, depends on {}.", phase_label(longest.phase), setting);
   return advice;
 }
 

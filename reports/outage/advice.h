@@ -14,6 +14,7 @@ struct OutageAdvice {
   std::string next;                    // a sentence
   std::vector<std::string> overrides;  // for --set, such as "stack.postgres.ttl=20s"; they are valid together
   bool lacked_api = false;             // of the longest part
+  std::string setting = {};            // the short form of `cause`; empty if no setting governs that part
 };
 
 [[nodiscard]] OutageAdvice outage_advice(const OutageSpan& outage);

@@ -91,7 +91,16 @@ OutagePart part_of_piece(const RunEvidence& run, const OutagePiece& piece) {
     part.evidence += fmt::format(" ({} in all, counted here only in part)", seconds_text(part.length_s()));
   part.start_s = piece.start_s;
   part.end_s = piece.end_s;
-  if (!is_explained) part.evidence = faults_in_place_text(run, piece);
+  if (is_explained) return part;
+  part.evidence = faults_in_place_text(run, piece);
+  for (const RunEvidence::Fault& fault : run.faults) {
+    if (fault.kind != kStepKind ||
+        !fault.overlaps(piece.start_s + part.length_s() / 2, piece.start_s + part.length_s() / 2))
+      continue;
+    part.phase = OutagePhase::kStep;
+    part.step = fault.name.substr(kStepKind.size() + 1);
+    part.evidence = fmt::format("was spent in the step \"{}\"", part.step);
+  }
   return part;
 }
 

@@ -6,7 +6,6 @@
 
 #include "harness/document/timestamp.h"
 #include "matrix/digest.h"
-#include "matrix/measure/variant.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/versions.h"
 
@@ -66,7 +65,7 @@ std::vector<KeptRun> runs_of_matrix(const matrix::MatrixResult& result, const st
       run.case_id = digest_of({result.digest, test.id, test.attempts.front().started});
       run.environment = value_of(result, test, "environment");
       run.configuration = value_of(result, test, "configuration");
-      run.variant = matrix::variant_with_tuning(test.variant, test.attempts.back().facts.command);
+      run.variant = test.attempts.back().facts.setup.with_tuning(test.variant);
       run.phase = value_of(result, test, "phase");
       run.substrate = value_of(result, test, "substrate");
       runs.push_back(std::move(run));
@@ -102,8 +101,8 @@ Result<std::vector<KeptRun>> runs_of(const json& result, const std::string& file
     const std::string& family = given.run.scenario.family;
     const std::string& name = given.run.scenario.name;
     KeptRun kept = run_of(attempt, family.empty() ? name : family + "/" + name, folder, release);
-    kept.variant = matrix::variant_of_command(kept.command);
-    kept.environment = matrix::environment_of_command(kept.command);
+    kept.variant = given.run.setup.variant();
+    kept.environment = given.run.setup.environment;
     kept.substrate = given.run.substrate;
     return with_times_in_utc({std::move(kept)}, file);
   }

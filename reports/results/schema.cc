@@ -1,6 +1,6 @@
 #include "reports/results/schema.h"
 
-#include "matrix/measure/variant.h"
+#include "harness/result/run_setup.h"
 
 namespace chamber::results {
 namespace {
@@ -36,7 +36,7 @@ Result<void> derive_stored_variants(Database& database) {
       database.run("SELECT id, command FROM chamber_runs WHERE environment = '' AND command LIKE '%--set%'"));
   for (const Row& row : rows) {
     CHAMBER_TRY(database.run("UPDATE chamber_runs SET variant = $1 WHERE id = $2",
-                             {matrix::variant_of_command(row.at(1).value_or("")), row.at(0)}));
+                             {setup_of_command(row.at(1).value_or("")).variant(), row.at(0)}));
   }
   return {};
 }

@@ -83,10 +83,10 @@ std::string check_row(const CheckResult& result, const Timeline& timeline) {
 }
 
 std::string checks(const Verdict& verdict, const Timeline& timeline) {
-  std::string out =
-      "<h2 id=\"checks\">Checks</h2>\n<div class=\"card\"><table class=\"checks\">\n<thead><tr>"
-      "<th scope=\"col\">Result</th><th scope=\"col\">Check</th>"
-      "<th scope=\"col\">Measured value and budget</th></tr></thead>\n<tbody>\n";
+  std::string out = "<h2 id=\"checks\">Checks: " + checks_text(verdict) +
+                    "</h2>\n<div class=\"card\"><table class=\"checks\">\n<thead><tr>"
+                    "<th scope=\"col\">Result</th><th scope=\"col\">Check</th>"
+                    "<th scope=\"col\">Measured value and budget</th></tr></thead>\n<tbody>\n";
   // The worst first: that is what one opens the page for.
   std::vector<const CheckResult*> results;
   for (const CheckResult& result : verdict.results) results.push_back(&result);

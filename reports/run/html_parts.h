@@ -3,14 +3,11 @@
 
 #include <string>
 
+#include "reports/format/html_page.h"
 #include "reports/run/report.h"
 
 namespace chamber::html {
 
-[[nodiscard]] std::string icon(Judgement judgement);
-
-// The first screen: the answer and the chart of the whole run.
-[[nodiscard]] std::string head(const Report& report, const Conclusion& conclusion);
 // The failed check, with the chart and the server logs of that time; "" when no check failed.
 [[nodiscard]] std::string failure(const Report& report);
 [[nodiscard]] std::string checks(const Verdict& verdict, const Timeline& timeline);
@@ -20,11 +17,6 @@ namespace chamber::html {
 
 [[nodiscard]] std::string changes_section(const Report& report);
 
-// Each is "" when it has nothing to show.
-[[nodiscard]] std::string outage_section(const Timeline& timeline, const std::vector<NamedFault>& faults = {});
-[[nodiscard]] std::string error_section(const std::vector<ErrorExample>& examples);
-[[nodiscard]] std::string defaults_section(const RunRecord& record);
-
 // What the charts are drawn into, with the totals that stand there without a script.
 [[nodiscard]] std::string charts(const Timeline& timeline, const CommandTimelines& commands = {},
                                  const ResourceReport& resources = {});
@@ -32,12 +24,6 @@ namespace chamber::html {
                                      const ResourceReport& resources = {});  // JSON
 
 [[nodiscard]] std::string steps(const CommandTimelines& commands);
-[[nodiscard]] std::string faults(const Report& report);
-[[nodiscard]] std::string placement(const RunRecord& record);
-[[nodiscard]] std::string platform(const Report& report);
-[[nodiscard]] std::string origin_section(const RunRecord& record);
-[[nodiscard]] std::string setting(const Report& report);
 [[nodiscard]] std::string bring_up(const RunRecord::BringUp& bring_up);
-[[nodiscard]] std::string after(const RunRecord& record);
 
 }  // namespace chamber::html

@@ -2,8 +2,8 @@
 #include "reports/evidence/outage_spans.h"
 #include "reports/evidence/run_notes.h"
 #include "reports/format/attachment.h"
-#include "reports/format/escape.h"
 #include "reports/format/figures.h"
+#include "reports/format/junit_file.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/render.h"
 #include "reports/run/stand_in.h"
@@ -11,107 +11,67 @@
 namespace chamber {
 namespace {
 
-struct Case {
-  std::string name;
-  Judgement judgement = Judgement::kPass;
-  std::string summary;
-  std::string text;
-  double took_s = 0;
-  std::string not_enforced = {};  // the reason; such a case is skipped
-};
-
-std::vector<Case> cases_of(const Report& report) {
-  std::vector<Case> cases;
-  const std::string defect = known_defect_of(report);
-  for (const CheckResult& result : report.verdict.results) {
-    std::string text = result.summary + "\n";
-    if (result.budget) {
-      const BudgetText budget = budget_text(*result.budget, observed_lower_bound(report.timeline, result));
-      text += fmt::format("budget {}: observed {}, {} ({})\n", result.budget->name, budget.observed, budget.limit,
-                          result.budget->source);
-    }
-    for (const std::string& line : result.evidence) text += line + "\n";
-    const bool known = !defect.empty() && result.judgement == Judgement::kFail;
-    cases.push_back({result.check, result.judgement, known ? "known defect: " + defect : result.summary,
-                     std::move(text), seconds(result.took), result.not_enforced});
-  }
-  // What is wrong beyond the checks must turn the suite red too.
-  const Conclusion conclusion = conclude(report);
-  if (!conclusion.reasons.empty() || cases.empty()) {
-    const bool fails = conclusion.judgement == Judgement::kFail && report.verdict.overall != Judgement::kFail;
-    const std::string text =
-        conclusion.reasons.empty() ? "No checks ran." : fmt::format("{}", fmt::join(conclusion.reasons, "\n"));
-    cases.push_back(
-        {"the run itself", fails ? Judgement::kFail : Judgement::kInconclusive, text::first_line(text), text + "\n"});
-  }
-  // CI systems show a skipped case, but no properties.
-  if (const std::string stand_in = stand_in_sentence(report.record); !stand_in.empty())
-    cases.push_back({"real servers", Judgement::kPass, stand_in, stand_in + "\n", 0, "a stand-in ran"});
-  return cases;
-}
-
 // The report is attached to what did not pass.
-std::string case_xml(const Case& one, const std::string& scenario, const std::filesystem::path& report_path) {
-  std::string out = fmt::format("    <testcase classname=\"{}\" name=\"{}\" time=\"{:.3f}\">\n",
-                                escape_markup(scenario), escape_markup(one.name), one.took_s);
-  std::string output = attachment(report_path);
-  if (one.judgement == Judgement::kPass) {
-    output = one.text;
-    if (!one.not_enforced.empty()) {
-      out += fmt::format("      <skipped message=\"not enforced ({}): {}\"/>\n", escape_markup(one.not_enforced),
-                         escape_markup(one.summary));
-    }
-  } else {
-    const bool fails = one.judgement == Judgement::kFail;
-    out += fmt::format("      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n", fails ? "failure" : "error",
-                       to_string(one.judgement), escape_markup(one.summary), escape_markup(one.text));
+JunitCase case_of_check(const Report& report, const CheckResult& result, const std::string& defect,
+                        const std::filesystem::path& report_path) {
+  std::string text = result.summary + "\n";
+  if (result.budget) {
+    const BudgetText budget = budget_text(*result.budget, observed_lower_bound(report.timeline, result));
+    text += fmt::format("budget {}: observed {}, {} ({})\n", result.budget->name, budget.observed, budget.limit,
+                        result.budget->source);
   }
-  if (!output.empty()) out += fmt::format("      <system-out>{}</system-out>\n", escape_markup(output));
-  return out + "    </testcase>\n";
-}
-
-std::string property(std::string_view name, const std::string& value) {
-  return fmt::format("      <property name=\"{}\" value=\"{}\"/>\n", name, escape_markup(value));
+  for (const std::string& line : result.evidence) text += line + "\n";
+  const bool fails = result.judgement == Judgement::kFail;
+  JunitCase one{report.record.scenario.name, result.check, seconds(result.took), {}, text};
+  if (result.judgement != Judgement::kPass) {
+    one.outcomes = {{fails ? "failure" : "error", std::string(to_string(result.judgement)),
+                     fails && !defect.empty() ? "known defect: " + defect : result.summary, text}};
+    one.output = attachment(report_path);
+  } else if (!result.not_enforced.empty()) {
+    one.outcomes = {{"skipped", "", fmt::format("not enforced ({}): {}", result.not_enforced, result.summary)}};
+  }
+  return one;
 }
 
 }  // namespace
 
 std::string render_junit(const Report& report, const std::filesystem::path& report_path) {
   const RunRecord& record = report.record;
-  const std::vector<Case> cases = cases_of(report);
-  int failures = 0;
-  int errors = 0;
-  int skipped = 0;
-  for (const Case& one : cases) {
-    failures += one.judgement == Judgement::kFail ? 1 : 0;
-    errors += one.judgement == Judgement::kInconclusive ? 1 : 0;
-    skipped += one.not_enforced.empty() ? 0 : 1;
+  const Conclusion conclusion = conclude(report);
+  std::vector<CheckResult> results = report.verdict.results;
+  const auto add_case = [&](const char* name, Judgement judgement, const std::vector<std::string>& lines) {
+    CheckResult& added = results.emplace_back();
+    added.check = name;
+    added.judgement = judgement;
+    added.summary = lines.front();
+    added.evidence.assign(lines.begin() + 1, lines.end());
+  };
+  // What is wrong beyond the checks must turn the suite red too.
+  if (!conclusion.reasons.empty() || results.empty()) {
+    const bool fails = conclusion.judgement == Judgement::kFail && report.verdict.overall != Judgement::kFail;
+    add_case("the run itself", fails ? Judgement::kFail : Judgement::kInconclusive,
+             conclusion.reasons.empty() ? std::vector<std::string>{"No checks ran."} : conclusion.reasons);
   }
-  const std::string counts = fmt::format("tests=\"{}\" failures=\"{}\" errors=\"{}\" time=\"{:.3f}\"", cases.size(),
-                                         failures, errors, record.duration_s);
-  // The schema that Jenkins publishes wants a timestamp without zone or fraction; ours is UTC.
-  const std::string timestamp = record.started.substr(0, std::min<std::size_t>(record.started.size(), 19));
-  std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-  out += fmt::format("<testsuites name=\"chamber\" {}>\n  <testsuite name=\"{}\" {} skipped=\"{}\" timestamp=\"{}\">\n",
-                     counts, escape_markup(record.scenario.name), counts, skipped, escape_markup(timestamp));
-  out += "    <properties>\n";
-  out += property("run", record.run);
-  out += property("verdict", std::string(to_string(conclude(report).judgement)));
-  out += property("seed", std::to_string(record.seed));
-  out += property("stack", record.stack.profile);
-  out += property("substrate", record.substrate);
-  out += property("command", record.command);
-  for (const auto& engine : record.engines) {
-    out += property("engine", fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
+  // CI systems show a skipped case, but no properties.
+  if (const std::string stand_in = stand_in_sentence(record); !stand_in.empty()) {
+    add_case("real servers", Judgement::kPass, {stand_in});
+    results.back().not_enforced = "a stand-in ran";
   }
-  for (const DefectFinding& finding : defect_findings(report)) out += property("known_defect", finding.text);
-  for (const std::string& note : run_notes(report)) out += property("note", note);
-  out += "    </properties>\n";
-  for (const Case& one : cases) out += case_xml(one, record.scenario.name, report_path);
-  if (failures + errors == 0 && !report_path.empty()) {
-    out += fmt::format("    <system-out>{}</system-out>\n", escape_markup(attachment(report_path)));
-  }
-  return out + "  </testsuite>\n</testsuites>\n";
+  JunitSuite suite{record.scenario.name, record.started, record.duration_s};
+  const std::string defect = known_defect_of(report);
+  for (const CheckResult& result : results) suite.cases.push_back(case_of_check(report, result, defect, report_path));
+  suite.properties = {{"run", record.run},
+                      {"verdict", std::string(to_string(conclusion.judgement))},
+                      {"seed", std::to_string(record.seed)},
+                      {"stack", record.stack.profile},
+                      {"substrate", record.substrate},
+                      {"command", record.command}};
+  for (const auto& engine : record.engines)
+    suite.properties.emplace_back("engine", fmt::format("{}: {} {}", engine.component, engine.engine, engine.version));
+  for (const DefectFinding& one : defect_findings(report)) suite.properties.emplace_back("known_defect", one.text);
+  for (const std::string& note : run_notes(report)) suite.properties.emplace_back("note", note);
+  if (std::ranges::none_of(suite.cases, &JunitCase::is_red)) suite.output = attachment(report_path);
+  return to_xml(suite);
 }
 
 }  // namespace chamber

@@ -90,7 +90,7 @@ TEST_F(KnownDefects, ARunStillFailsAndEveryReportNamesTheDefect) {
   report_.record = run_record_from_json(to_json(report_.record)).value();
   EXPECT_EQ(known_defect_of(report_), "Writes get lost (vault >=1.21; example/server 18395)");
   EXPECT_THAT(run_reports(), Each(AllOf(HasSubstr("known defect"), HasSubstr("example/server 18395"))));
-  EXPECT_THAT(verdict_table(report_), HasSubstr("FAIL, known defect"));
+  EXPECT_THAT(verdict_table(report_), HasSubstr("FAIL (KNOWN DEFECT)"));
   const auto result = nlohmann::json::parse(render_json(report_));
   EXPECT_EQ(result.at("judgement"), "fail");
   EXPECT_EQ(result.at("exit_code"), 1);

@@ -18,7 +18,6 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
                               language::text_of(fault.parameters, "command"),
                               language::text_of(fault.parameters, "undo"), *fault.kind, seconds(fault.longest()));
   }
-  values.setup_text = language::setup_text(plan.stack, language::standard_vocabulary());
   values.tuning_note = language::tuning_note(plan.stack);
   values.is_stretched = plan.stretch && plan.stretch->factor > 1;
   values.stretch_note = language::stretch_note(plan);

@@ -24,7 +24,6 @@ struct PlanValues {
   std::map<std::string, double> failover_s = {};  // by component, with the stack's settings
   bool is_stretched = false;
 
-  std::string setup_text = {};  // scenarios/language/tuning/tuning.h
   std::string tuning_note = {};
 
   // Of an entry of `steps` or `faults`. Each is empty if it has none.

@@ -27,7 +27,7 @@ struct TableOptions {
   std::size_t width = 100;         // columns; longer lines are wrapped
   std::size_t evidence_lines = 6;  // of a check that did not pass
   bool is_broken = false;          // on purpose: that it fails is right, and said so
-  bool brief = false;              // one line for all automatic checks that passed
+  bool brief = false;              // only what fits on a screen
 };
 [[nodiscard]] std::string verdict_table(const Report& report, const TableOptions& options = {});
 

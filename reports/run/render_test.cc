@@ -141,9 +141,8 @@ Report report_with_stand_in() {
 
 TEST(StandIn, IsMarkedLoudly) {
   const Report report = report_with_stand_in();
-  EXPECT_THAT(render_html(report),
-              AllOf(HasSubstr("<b>identity</b> ran as a stand-in"), HasSubstr("class=\"standin\"")));
-  EXPECT_THAT(render_markdown(report), HasSubstr("**Stand-in:** identity"));
+  EXPECT_THAT(render_html(report), HasSubstr("<div class=\"notice\">Stand-in: identity"));
+  EXPECT_THAT(render_markdown(report), HasSubstr("> Stand-in: identity"));
   EXPECT_THAT(render_junit(report), AllOf(HasSubstr("skipped=\"1\""), HasSubstr("identity was a stand-in")));
   EXPECT_THAT(render_html(test_report()), Not(HasSubstr("ran as a stand-in")));
 }
@@ -154,7 +153,7 @@ TEST(StandIn, IsToldWithItsReason) {
   EXPECT_THAT(render_html(report),
               HasSubstr("server: Go module, because zitadel could not be had: no route to &lt;host&gt;."));
   EXPECT_THAT(render_markdown(report), HasSubstr("because zitadel could not be had: no route to &#60;host>."));
-  EXPECT_THAT(verdict_table(report), HasSubstr("not as the real server; the report says why\n"));
+  EXPECT_THAT(verdict_table(report), HasSubstr("identity was a stand-in, not the real server.\n"));
 }
 
 TEST(Html, AsksForNothingFromAnywhere) {
@@ -219,7 +218,7 @@ TEST(Html, EachFaultHasItsOwnTimes) {
   const std::map<std::string, std::string> ends = {
       {"vault-0", "18.000s"}, {"dcs-1", "14.000s"}, {"vault-1", "13.000s"}};
   for (const auto& [resolved, end] : ends) {
-    EXPECT_THAT(page, HasSubstr(fmt::format("<td>{}</td><td class=\"small\">10.000s to {}</td>", resolved, end)));
+    EXPECT_THAT(page, HasSubstr(fmt::format("<td>{}</td><td>10.000s to {}</td>", resolved, end)));
   }
 }
 
@@ -338,15 +337,15 @@ TEST(Table, PlainHasNoEscapeSequencesAndKeepsItsWidth) {
   const std::string plain = verdict_table(report, {.colour = false, .width = 72});
   EXPECT_EQ(plain.find('\x1b'), std::string::npos);
   EXPECT_THAT(plain, AllOf(HasSubstr("✗ fail"), HasSubstr("outage vault.register  2.03 s (at most 15 s"),
-                           HasSubstr("FAIL  1 of 7 checks failed")));
-  EXPECT_THAT(verdict_table(report, {.colour = true}), HasSubstr("\x1b[31m"));
+                           HasSubstr("\n1 of 7 checks failed")));
+  EXPECT_THAT(verdict_table(report, {.colour = true}), HasSubstr("\x1b[1;31m"));
   EXPECT_THAT(verdict_table(report, {.width = 120, .is_broken = true}),
-              HasSubstr("FAIL, as expected: this run is broken on purpose  1 of 7 checks failed"));
+              HasSubstr("1 of 7 checks failed, as expected: this run is broken on purpose"));
   const std::string hostile = verdict_table(hostile_report());
   EXPECT_EQ(hostile.find('\x01'), std::string::npos);
 }
 
-TEST(Table, BriefFoldsOnlyTheAutomaticChecksThatPassed) {
+TEST(Table, BriefFoldsTheChecksThatPassedWithoutALimit) {
   Report report = test_report();
   const auto add = [&](const char* name, Judgement judgement) -> CheckResult& {
     CheckResult& result = report.verdict.results.emplace_back();
@@ -361,8 +360,8 @@ TEST(Table, BriefFoldsOnlyTheAutomaticChecksThatPassed) {
   add("nodes recovered", Judgement::kFail);
   EXPECT_THAT(verdict_table(report, {.brief = true}),
               AllOf(HasSubstr("outage vault.register"), HasSubstr("service restored b"), HasSubstr("harness in time"),
-                    HasSubstr("nodes recovered"), HasSubstr("2 automatic checks"), Not(HasSubstr("faults proved"))));
-  EXPECT_THAT(verdict_table(report), AllOf(HasSubstr("faults proved"), Not(HasSubstr("automatic"))));
+                    HasSubstr("nodes recovered"), HasSubstr("5 more checks"), Not(HasSubstr("faults proved"))));
+  EXPECT_THAT(verdict_table(report), AllOf(HasSubstr("faults proved"), Not(HasSubstr("more checks"))));
 }
 
 // Enough of JSON Schema 2020-12 for harness/schemas/result.json: each rule that it uses.

@@ -96,6 +96,8 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   report.resources = resource_report(history);
   report.errors = error_examples(history);
   add_outage_spans(history, folder, report);
+  report.requests = failed_requests(history, report);
+  report.server_state = server_state(history, report.requests);
   report.changes = what_changed(history, folder, report);
   add_warnings_of_parts(report);
   report.risks = risk_sentences(history, report);

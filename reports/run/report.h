@@ -12,6 +12,7 @@
 #include "reports/evidence/alert_rules.h"
 #include "reports/evidence/command_timelines.h"
 #include "reports/evidence/error_examples.h"
+#include "reports/evidence/failed_requests.h"
 #include "reports/evidence/named_faults.h"
 #include "reports/evidence/resources.h"
 #include "reports/run/plan_values.h"
@@ -37,6 +38,8 @@ struct Report {
   Changes changes = {};
   std::vector<AlertRuleTimeline> alert_rules = {};
   std::vector<std::string> remarks = {};  // see kRemarkNote
+  std::vector<RequestGroup> requests = {};
+  std::string server_state = {};
 };
 
 // Names inside a run folder.

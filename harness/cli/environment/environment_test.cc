@@ -9,7 +9,7 @@
 #include "harness/base/random.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/matrix/matrix_commands.h"
-#include "matrix/measure/variant.h"
+#include "harness/result/run_setup.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/tuning/tuning.h"
 
@@ -270,9 +270,12 @@ TEST_F(TeamEnvironment, MistakesInAFileHaveTheirPlace) {
 
 TEST(StoredTuning, RunsWithDifferentTuningsHaveDifferentVariants) {
   const std::string upstream = "chamber run a --environment live --set stack.tuning=upstream";
-  EXPECT_EQ(matrix::environment_of_command(upstream), "live");
-  EXPECT_EQ(matrix::variant_with_tuning("duration=3s", upstream), "duration=3s, stack.tuning=upstream");
-  EXPECT_EQ(matrix::variant_with_tuning("", "chamber run a --seed 1"), "");
+  EXPECT_EQ(setup_of_command(upstream).environment, "live");
+  EXPECT_EQ(setup_of_command(upstream).with_tuning("duration=3s"), "duration=3s, stack.tuning=upstream");
+  EXPECT_EQ(setup_of_command("chamber run a --seed 1").with_tuning(""), "");
+  EXPECT_EQ(setup_of_command("chamber run a --on kind-prod.yaml").summary, "your platform's timeouts");
+  EXPECT_EQ((RunSetup{.tuning = "upstream", .overrides = {{"duration", "3s"}}}).variant(),
+            "duration=3s, stack.tuning=upstream");
 }
 
 }  // namespace

@@ -16,7 +16,6 @@
 #include "harness/net/auth/sha256.h"
 #include "harness/session/origin/find_origin.h"
 #include "harness/session/wire_format.h"
-#include "matrix/measure/variant.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/gate.h"
 #include "reports/gate/gate_record.h"
@@ -55,7 +54,7 @@ Result<GivenResult> single_run(const json& value, const std::string& name) {
   matrix::CaseResult test{.id = run.run,
                           .values = {"", "", run.substrate, "complete", run.scenario.family + "/" + run.scenario.name}};
   test.required = true;
-  test.variant = matrix::variant_of_command(attempt.facts.command);
+  test.variant = run.setup.variant();
   test.attempts.push_back(std::move(attempt));
   test.status = matrix::status_of(test.attempts);
   matrix::MatrixResult result{.matrix = test.id, .about = "", .digest = ""};

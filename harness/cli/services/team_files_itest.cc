@@ -1,6 +1,7 @@
 // A team's own configuration files, read by the real servers in local cells.
 #include <fmt/format.h>
 
+#include "harness/base/text.h"
 #include "harness/cli/services/test_project.h"
 
 namespace chamber::test {
@@ -94,6 +95,24 @@ TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
     EXPECT_FALSE(file.is_regular_file() && text_of(file).contains("MARKER")) << file.path();
   add_file("haproxy.cfg", std::string(kHaproxy) + "  retries 1\n");
   EXPECT_THAT(chamber({"replay", last_run()}).err, HasSubstr("haproxy.cfg"));
+}
+
+TEST_F(TeamFilesTest, TheReportSaysWhatTheTestReplacedAndWhoBlockedWhom) {
+  add_file("patroni.yml", kPatroni);
+  const Ended ended =
+      run_with("files: {patroni: patroni.yml}, ignore: {patroni: [bootstrap.dcs.postgresql.parameters.work_mem]}",
+               "postgres: {nodes: 2, backups: true, ttl: 25s}, objectstore: 1", "postgres.append", R"sh(
+- {name: locks, run: 'psql -c "begin; lock table postgres_append; select pg_sleep(6), ''MARKER''; commit" >/dev/null'}
+- {name: fails, run: 'false'}
+)sh");
+  EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
+  const std::string summary = text_of(last_run() / "summary.md");
+  for (const char* const fact :
+       {"own WAL archive", "ttl=25: the scenario or a setting overrides it", "`ignore` names it",
+        "patroni.yml, SHA-256 ", "for a lock behind \"begin; lock table", "in memory"})
+    EXPECT_THAT(text::replaced(summary, "\\", ""), HasSubstr(fact));
+  EXPECT_THAT(summary, testing::ContainsRegex("postgres-[01] (did not answer|were answered late)"));
+  EXPECT_THAT(text::replaced(summary, "\\", ""), HasSubstr("select pg_sleep(…"));
 }
 
 TEST_F(TeamFilesTest, VaultMergesADirectoryAndRunsEachStorage) {

@@ -10,8 +10,10 @@
 #include "fixtures/servers/get/download.h"
 #include "harness/base/log.h"
 #include "harness/base/text.h"
+#include "harness/document/parse.h"
 #include "harness/net/auth/redact.h"
 #include "harness/process/process.h"
+#include "scenarios/language/plan.h"
 #include "scenarios/language/steps/commands.h"
 
 namespace chamber {
@@ -40,21 +42,34 @@ bool is_below_directory(const std::filesystem::path& file, const std::filesystem
   return !problem && !inside.empty() && *inside.begin() != "..";
 }
 
-// Commands run in the project's directory, so any word of one may be a file there.
-std::set<std::string> files_named_by_commands(const language::Plan& plan, const std::filesystem::path& project) {
-  constexpr const char* kSeparators = " \t\r\n;|&<>()'\"`=@,";
-  std::set<std::string> files;
-  for (const language::WrittenCommand& command : language::commands_in(plan)) {
-    const std::string& text = *command.text;
-    for (std::size_t at = 0; (at = text.find_first_not_of(kSeparators, at)) != std::string::npos;) {
-      const std::string word = text.substr(at, text.find_first_of(kSeparators, at) - at);
-      at += word.size();
-      std::error_code missing;
-      if (std::filesystem::is_regular_file(project / word, missing) && is_below_directory(project / word, project))
-        files.insert(std::filesystem::path(word).lexically_normal());
-    }
+// Any word of a command, a setting or a platform file may be a path from `directory` to something in the project.
+void add_paths_in(const std::string& text, const std::filesystem::path& directory, const std::filesystem::path& project,
+                  std::set<std::filesystem::path>& paths) {
+  constexpr const char* kSeparators = " \t\r\n;|&<>()[]{}'\"`=@,";
+  for (std::size_t at = 0; (at = text.find_first_not_of(kSeparators, at)) != std::string::npos;) {
+    const std::filesystem::path path = directory / text.substr(at, text.find_first_of(kSeparators, at) - at);
+    at = text.find_first_of(kSeparators, at);
+    if (std::error_code missing; std::filesystem::exists(path, missing) && is_below_directory(path, project))
+      paths.insert(std::filesystem::absolute(path).lexically_normal());
   }
-  return files;
+}
+
+std::set<std::filesystem::path> files_of_plan(const language::Plan& plan, const std::filesystem::path& project) {
+  std::set<std::filesystem::path> paths;
+  for (const language::Setting& setting : language::settings_of(plan)) {
+    add_paths_in(setting.value, project, project, paths);
+    if (const std::string file = setting.source.file(); !file.empty() && is_below_directory(file, project))
+      paths.insert(std::filesystem::absolute(file).lexically_normal());
+  }
+  for (const language::WrittenCommand& command : language::commands_in(plan))
+    add_paths_in(*command.text, project, project, paths);
+  if (const auto environments = document::find_yaml(project / ".chamber/matrix/environments"))
+    paths.insert(*environments);
+  std::erase_if(paths, [](const std::filesystem::path& path) { return !std::filesystem::is_regular_file(path); });
+  // Such a file may be outside the project.
+  for (const TeamFile& file : plan.stack.own_files.value_or(TeamHosts()).files)
+    paths.insert((project / file.path).lexically_normal());
+  return paths;
 }
 
 void add_git_state(const std::filesystem::path& directory, const std::vector<std::filesystem::path>& files,
@@ -68,18 +83,29 @@ void add_git_state(const std::filesystem::path& directory, const std::vector<std
   origin.git_commit = *commit;
   // Other untracked files, such as the results of earlier runs, are no change.
   const std::optional<std::string> changes = git({"status", "--porcelain", "--untracked-files=no"});
-  // A command can reach a script without naming its path.
-  std::vector<std::string> listing{
-      "--no-literal-pathspecs", "ls-files", "--others", "--exclude-standard", "--", "*.sh", "*.bash", "*.py", "*.sql"};
+  // A command can reach a script without naming its path, and a case does not know the file of its matrix.
+  std::vector<std::string> listing{"--no-literal-pathspecs",
+                                   "ls-files",
+                                   "--others",
+                                   "--exclude-standard",
+                                   "--",
+                                   "*.sh",
+                                   "*.bash",
+                                   "*.py",
+                                   "*.sql",
+                                   ".chamber/*.yaml",
+                                   ".chamber/*.yml"};
   // GitLab keeps only a cache that is inside the checkout.
   if (is_below_directory(surroundings.cache, *top))
     listing.push_back(":(exclude,literal)" + surroundings.cache.string());
   const std::optional<std::string> scripts = git(listing);
   if (!changes || !scripts) return;
-  origin.git_clean =
-      changes->empty() && scripts->empty() && std::ranges::all_of(files, [&](const std::filesystem::path& file) {
-        return !is_below_directory(file, *top) || git({"ls-files", "--error-unmatch", "--", file});
-      });
+  origin.git_clean = changes->empty() && scripts->empty() && std::ranges::all_of(files, [&](const auto& path) {
+                       if (!is_below_directory(path, *top)) return true;
+                       if (!std::filesystem::is_directory(path))
+                         return git({"ls-files", "--error-unmatch", "--", path}).has_value();
+                       return git({"ls-files", "--others", "--exclude-standard", "--", path}) == "";
+                     });
 }
 
 std::string name_of_user() {
@@ -115,20 +141,35 @@ RunOrigin find_origin(const OriginRequest& request, const servers::Surroundings&
   std::vector<std::filesystem::path> files;
   const auto add_file = [&](const std::string& shown, const std::filesystem::path& path) {
     std::error_code missing;
-    if (!std::filesystem::is_regular_file(path, missing)) return;  // chamber made the scenario itself
-    files.push_back(std::filesystem::canonical(path, missing));
+    const std::filesystem::path real = std::filesystem::canonical(path, missing);
+    if (missing || std::ranges::contains(files, real)) return;  // chamber may have made the scenario itself
+    files.push_back(real);
+    if (!std::filesystem::is_regular_file(real)) return;  // only the commit covers a directory
     const Result<std::string> digest = servers::sha256_of_file(path);
     if (digest) origin.files.push_back({shown, *digest});
     if (!digest) log::warn("run.json lacks the digest of {}: {}", shown, digest.error());
   };
-  if (!request.is_replay) add_file(request.plan.file, request.plan.file);
-  if (request.project.empty()) {
-    if (!files.empty()) add_git_state(files.front().parent_path(), files, surroundings, origin);
-    return origin;
+  const std::filesystem::path scenario = request.plan.file;
+  if (!request.is_replay) {
+    const bool is_of_project = !request.project.empty() && is_below_directory(scenario, request.project);
+    add_file(is_of_project ? std::filesystem::relative(scenario, request.project) : scenario, scenario);
   }
-  for (const std::string& name : files_named_by_commands(request.plan, request.project))
-    add_file(name, request.project / name);
-  add_git_state(request.project, files, surroundings, origin);
+  std::set<std::filesystem::path> paths;
+  std::filesystem::path root = request.project;
+  if (!root.empty()) paths = files_of_plan(request.plan, root);
+  if (const Result<std::string> text = request.platform.empty() ? "" : document::read_text(request.platform);
+      text && !text->empty()) {
+    const std::filesystem::path file = std::filesystem::absolute(request.platform).lexically_normal();
+    if (root.empty()) root = file.parent_path();
+    paths.insert(file);
+    add_paths_in(*text, file.parent_path(), root, paths);
+    // The results of runs may be there too.
+    std::erase_if(paths, [&](const std::filesystem::path& path) { return is_below_directory(root, path); });
+  }
+  for (const std::filesystem::path& path : paths) add_file(path.lexically_relative(root), path);
+  if (root.empty() && !files.empty()) root = files.front().parent_path();
+  if (!root.empty()) add_git_state(root, files, surroundings, origin);
+  if (request.is_replay) origin.git_clean.reset();  // its plan need not be what the commit has
   return origin;
 }
 

@@ -22,6 +22,7 @@ struct OriginRequest {
   std::filesystem::path project;  // the directory that contains .chamber; may be empty
   bool is_replay = false;         // the scenario's file is not what runs
   std::string release = {};
+  std::filesystem::path platform = {};  // the platform or attach file; may be empty
 };
 
 // What cannot be found out stays empty.

@@ -1,0 +1,58 @@
+#include "reports/format/document.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace chamber {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+Document document_with(const std::string& text) {
+  Document document;
+  document.verdict(Judgement::kFail, "Fail", text, text);
+  document.pair(text, Lines(text).add({text}));
+  document.notice(text);
+  document.command("next", text);
+  document.heading("rows", text);
+  document.table({text, text});
+  Phrase linked(text, Phrase::kCode);
+  linked.link = text;
+  document.row({{linked}, {{text, Phrase::kPass}, {text, Phrase::kSoft}}});
+  return document;
+}
+
+TEST(DocumentRenderers, KeepTextAsTextInEveryBlock) {
+  const Document document = document_with("<script>\"\x1b[2J|\n# [a](b) ```");
+  EXPECT_THAT(to_html(document), Not(HasSubstr("<script>")));
+  EXPECT_THAT(to_html(document), Not(HasSubstr("\"\x1b")));
+  EXPECT_THAT(to_terminal(document), Not(HasSubstr("\x1b")));
+  for (const char* const markup : {"<script>", "\n# ", "[a](b)", "```", "2J|"})
+    EXPECT_THAT(to_markdown(document), Not(HasSubstr(markup)));
+}
+
+TEST(DocumentRenderers, LeaveOutWhatHasNoContents) {
+  Document document;
+  document.heading("a", "Without rows");
+  document.table({"Head"});
+  document.pair("Label", "");
+  document.heading("b", "With a chart alone");
+  document.chart("");
+  EXPECT_EQ(to_html(document) + to_markdown(document) + to_terminal(document), "");
+}
+
+TEST(DocumentRenderers, WrapOnlySentencesForATerminal) {
+  Document document;
+  document.pair("Downtime", Lines("it was down for 12.5 s in all").add({"and this is one item of two lines"}));
+  document.command("next", "chamber run a-scenario --set a-long-path=a-value");
+  EXPECT_EQ(to_terminal(document, {.width = 38}),
+            "  Downtime      it was down for 12.5 s\n"
+            "                in all\n"
+            "                – and this is one item\n"
+            "                  of two lines\n"
+            "                chamber run a-scenario --set a-long-path=a-value\n");
+}
+
+}  // namespace
+}  // namespace chamber

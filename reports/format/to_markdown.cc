@@ -1,0 +1,83 @@
+#include <fmt/ranges.h>
+
+#include <array>
+#include <ranges>
+
+#include "harness/base/text.h"
+#include "reports/format/document.h"
+#include "reports/format/escape.h"
+
+namespace chamber {
+namespace {
+
+std::string markdown_phrase(const Phrase& phrase) {
+  constexpr std::array kSigns{"✅ ", "❌ ", "❔ "};
+  const std::string safe = escape_markdown(phrase.text);
+  if (phrase.style <= Phrase::kDoubt) return kSigns.at(std::to_underlying(phrase.style)) + safe;
+  return phrase.style == Phrase::kBold ? "**" + safe + "**" : safe;
+}
+
+// Each line begins with `lead`.
+std::string markdown_lines(std::span<const Phrase> lines, std::string_view lead) {
+  std::string out;
+  for (const Phrase& one : lines)
+    out += fmt::format("{}{}{}\n", lead, one.style == Phrase::kItem ? "- " : "", markdown_phrase(one));
+  return out;
+}
+
+std::string markdown_table(const std::vector<std::vector<Lines>>& rows) {
+  std::string out;
+  for (const auto& row : rows) {
+    for (const Lines& cell : row)
+      out += fmt::format("| {} ", fmt::join(cell | std::views::transform(markdown_phrase), "; "));
+    out += "|\n";
+    if (&row == &rows.front()) out += fmt::format("|{}|\n", fmt::join(std::views::repeat("---", row.size()), "|"));
+  }
+  return out;
+}
+
+std::string markdown_block(const Document::Block& block) {
+  using enum Document::Block::Kind;
+  const Lines& first = block.rows.front().front();
+  switch (block.kind) {
+    case kVerdict:
+      return fmt::format("### {}: {}\n\n{}\n", markdown_phrase({text::lower(first[0].text), first[0].style}),
+                         escape_markdown(first[2].text), markdown_phrase(first[1]));
+    case kHeading:
+      return fmt::format("#### {}\n", markdown_phrase(first[0]));
+    case kText:
+    case kNotice:
+      return markdown_lines(first, block.kind == kNotice ? "> " : "");
+    case kPair: {
+      const std::span<const Phrase> lines = block.rows[0][1];
+      const bool has_text = lines[0].style != Phrase::kItem;
+      return fmt::format("- **{}:**{}\n{}", markdown_phrase(first[0]), has_text ? " " + markdown_phrase(lines[0]) : "",
+                         markdown_lines(lines.subspan(has_text ? 1 : 0), "  "));
+    }
+    case kTable:
+      return markdown_table(block.rows);
+    case kCommand:
+      // Such a command could end the fence.
+      if (first[0].text.find_first_of("`\n\r") != std::string::npos) break;
+      return fmt::format("```\n{}\n```\n", escape_terminal(first[0].text));
+    case kChart:
+      break;
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string to_markdown(const Document& document) {
+  std::string out;
+  bool is_in_pairs = false;
+  for (const Document::Block* const block : document.blocks()) {
+    const std::string text = markdown_block(*block);
+    const bool is_pair = block->kind == Document::Block::Kind::kPair;
+    if (!text.empty()) out += (out.empty() || (is_in_pairs && is_pair) ? "" : "\n") + text;
+    is_in_pairs = is_pair;
+  }
+  return out;
+}
+
+}  // namespace chamber
