@@ -20,7 +20,7 @@ void add_verbose(CLI::App* command, Arguments& a) {
 // To every command that plans or starts a cell.
 void add_environment_options(CLI::App& app, Arguments& a) {
   std::vector<CLI::App*> commands{app.get_subcommand("servers")->get_subcommand("get")};
-  for (const char* const name : {"run", "chaos", "explore", "measure", "up", "describe", "render", "doctor"})
+  for (const char* const name : {"run", "chaos", "explore", "assess", "measure", "up", "describe", "render", "doctor"})
     commands.push_back(app.get_subcommand(name));
   for (const char* const name : {"plan", "run", "job"})
     commands.push_back(app.get_subcommand("matrix")->get_subcommand(name));
@@ -439,6 +439,7 @@ void add_commands(CLI::App& app, Arguments& a) {
       ->type_name("NAME")
       ->required();
   fresh->add_option("--from", a.from, "The scenario to copy")->type_name("SCENARIO")->required();
+  fresh->add_option("--at-most", a.at_most, "Add a check that limits the outage of its first load")->type_name("TIME");
   add_history_commands(app, a);
   CLI::App* const render = app.add_subcommand("render", "Print the Kubernetes objects of a stack");
   render->add_option("stack", a.up.stack, "production, minimal, or a scenario whose stack to use")

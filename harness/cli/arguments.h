@@ -47,6 +47,7 @@ struct Arguments {
   InitOptions init;
   std::string name;
   std::string from;
+  std::string at_most;
   std::string folder;
   JudgeCommandOptions judge;
   double judge_seconds = 0;

@@ -119,7 +119,7 @@ struct DescribeOptions {
 };
 int describe_command(const DescribeOptions& options);
 // Writes a new scenario that says what another says: NAME or FAMILY/NAME in the catalogue, or a path to a .yaml file.
-int new_command(const std::string& name, const std::string& from);
+int new_command(const std::string& name, const std::string& from, const std::string& at_most = "");
 struct InitOptions {
   std::string ci;                     // github, gitlab or nothing
   std::filesystem::path from = {};    // a repository in which to find the platform

@@ -172,13 +172,13 @@ void print_scenarios(const Prospects& prospects, bool in_full) {
 }
 
 void print_recommended(const TeamPlatform& platform, const Prospects& prospects) {
+  if (!prospects.is_attached && !prospects.recommended.empty())
+    return fmt::print("\nNext: chamber assess --on {}\n", platform.file);
   if (prospects.recommended.empty()) {
     std::puts("\nnone is recommended for a first run; start with the warnings");
     return;
   }
-  std::puts(fmt::format("\nrecommended, with the time under load{}:",
-                        prospects.is_attached ? "" : " (each run also needs a few minutes for its cluster)")
-                .c_str());
+  std::puts("\nrecommended, with the time under load:");
   std::size_t width = 0;
   for (const Recommendation& one : prospects.recommended) width = std::max(width, one.scenario.size());
   for (const Recommendation& one : prospects.recommended)

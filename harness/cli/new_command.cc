@@ -76,7 +76,21 @@ Result<std::string> renamed(const std::string& text, const fs::path& file) {
   return fresh;
 }
 
-Result<int> start_scenario(const std::string& name, const std::string& from) {
+Result<void> add_outage_limit(std::string& text, const std::string& at_most, const language::PlanRequest& original) {
+  constexpr std::string_view kChecks = "\nchecks:\n  - ";
+  if (const auto time = document::parse_duration(at_most); !time)
+    return fail(ErrorKind::kInput, "--at-most: {}", time.error());
+  const language::Plan plan = CHAMBER_TRY(language::make_plan(original, language::standard_vocabulary()));
+  const std::size_t at = text.find(kChecks);
+  if (at == std::string::npos || plan.load.empty())
+    return fail(ErrorKind::kInput, "{} has no load or no list of checks to add to; leave out --at-most",
+                original.file.string());
+  text.insert(at + kChecks.size(),
+              fmt::format("{{outage: {}, at_most: {}}}\n  - ", *plan.load.front().name(), at_most));
+  return {};
+}
+
+Result<int> start_scenario(const std::string& name, const std::string& from, const std::string& at_most) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path other = CHAMBER_TRY(catalogue.find(from));
   const fs::path file = document::with_any_yaml_ending(CHAMBER_TRY(place_of(name, catalogue, other)));
@@ -87,6 +101,8 @@ Result<int> start_scenario(const std::string& name, const std::string& from) {
   if (language::is_from_catalogue(document::Source::at(std::make_shared<const std::string>(other), 1, 1)) &&
       text.find("\nstretch:") == std::string::npos)
     text += kStretchLines;
+  if (!at_most.empty())
+    CHAMBER_CHECK(add_outage_limit(text, at_most, {.file = other, .scenarios = catalogue.folders()}));
   fs::create_directories(fs::absolute(file).parent_path(), error);
   if (error) return fail(ErrorKind::kInput, "making {}: {}", file.parent_path().string(), error.message());
   std::ofstream(file) << text;
@@ -134,8 +150,8 @@ Result<std::vector<fs::path>> update_schema_copies(const fs::path& project) {
   return updated;
 }
 
-int new_command(const std::string& name, const std::string& from) {
-  const auto code = start_scenario(name, from);
+int new_command(const std::string& name, const std::string& from, const std::string& at_most) {
+  const auto code = start_scenario(name, from, at_most);
   return code ? *code : report_error(code.error());
 }
 

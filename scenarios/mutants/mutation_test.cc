@@ -123,7 +123,7 @@ TEST(Mutation, EveryBuiltInFaultOutlastsItsOutageLimit) {
     const std::string family = file.path().parent_path().filename();
     if (file.path().extension() != ".yaml" || family == "parts" || family == "defects") continue;
     language::Plan plan = language::make_plan({.file = file.path()}, reader).value();
-    if (plan.faults.empty()) continue;
+    if (plan.faults.empty() || plan.family == "assess") continue;                 // those have no limit
     const std::vector<language::LoadEntry> loads = std::exchange(plan.load, {});  // only the budgets are needed
     const HealthyRun run = simulate(plan).value();
     for (const language::LoadEntry& load : loads) {

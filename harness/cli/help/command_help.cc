@@ -80,6 +80,13 @@ const std::vector<CommandHelp> kCommandHelps{
      {"chamber attach schedule .chamber/staging.yaml \"0 10 * * 1-4\" --claim results -- chaos --for 20m",
       "chamber attach schedule .chamber/staging.yaml @daily --claim results --name nightly -- run "
       "vault-leader-killed"}},
+    {"assess",
+     kManyJob,
+     {"chamber assess", "chamber assess --only 'postgres-*' --try-fixes"},
+     {{"0", "No data was lost beyond an RPO, and every service returned by itself."},
+      {"1", "Data was lost or wrong, or a service did not return by itself."},
+      {"2", "The usage is wrong, or no failure fits."},
+      {"4", "A failure got no verdict."}}},
     {"measure",
      kManyJob,
      {"chamber measure postgres-primary-killed --times 10",

@@ -58,6 +58,7 @@ int check(const CLI::App& app, Arguments& a) {
 
 int dispatch_matrix(const CLI::App& matrix, Arguments& a) {
   a.matrix.common = a.common;
+  if (matrix.get_name() == "assess") return assess_command(a.matrix);
   if (matrix.get_name() == "measure") return measure_command(a.matrix);
   const CLI::App* const command = matrix.get_subcommands().front();
   if (command->get_name() == "merge") return matrix_merge_command(a.matrix);
@@ -90,8 +91,8 @@ std::optional<int> not_for_people(const std::vector<std::string>& words) {
 
 // The other commands must work while a service's file has a mistake: they clean up, or read what is stored.
 bool reads_services(const std::string& command) {
-  const std::array commands{"run",  "chaos",    "up",  "matrix", "selftest", "render",  "doctor", "servers",
-                            "list", "describe", "new", "change", "measure",  "explore", "explain"};
+  const std::array commands{"run",  "chaos",    "up",  "matrix", "selftest", "render",  "doctor",  "servers",
+                            "list", "describe", "new", "change", "measure",  "explore", "explain", "assess"};
   return std::ranges::find(commands, command) != commands.end();
 }
 
@@ -156,7 +157,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return a.attach.file.empty() ? reap_command(a.common) : reap_attached_command(a.common, a.attach.file);
   if (name == "attach")
     return attach_command(a.attach, app.get_subcommand("attach")->get_subcommands().front()->get_name());
-  if (name == "matrix" || name == "measure") return dispatch_matrix(*app.get_subcommand(name), a);
+  if (name == "matrix" || name == "measure" || name == "assess") return dispatch_matrix(*app.get_subcommand(name), a);
   if (name == "results") {
     a.results.common = a.common;
     return results_command(a.results, app.get_subcommand("results")->get_subcommands().front()->get_name());
@@ -183,7 +184,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
   }
   if (name == "explain") return explain_command(a.common, a.words);
   if (name == "init") return init_command(a.init);
-  if (name == "new") return chamber::new_command(a.name, a.from);
+  if (name == "new") return chamber::new_command(a.name, a.from, a.at_most);
   if (name == "check") return check(app, a);
   if (name == "export") return export_command(a.exporting);
   if (name == "manual") {

@@ -63,9 +63,30 @@ void add_measure_command(CLI::App& app, MatrixOptions& options) {
   measure->add_option("--runner", options.runner)->group("");  // for tests
 }
 
+void add_assess_command(CLI::App& app, MatrixOptions& options) {
+  CLI::App* const assess = app.add_subcommand("assess", "Run the standard failures, and rank what they break");
+  assess->add_option("--on", options.measure.on, "Where the nodes run: local, kind or a platform file")
+      ->type_name("SUBSTRATE")
+      ->capture_default_str();
+  assess->add_flag("--try-fixes", options.tries_fixes, "Also measure the settings that could help");
+  assess->add_option("--only", options.only, "Only these failures, such as 'postgres-*'; may be repeated")
+      ->type_name("PATTERN")
+      ->allow_extra_args(false);
+  assess->add_option("--jobs", options.jobs, "The maximum number of parallel failures, or auto")
+      ->type_name("NUMBER")
+      ->capture_default_str();
+  assess->add_option("--shard", options.shard, "Run one shard, such as 2/5")->type_name("PART");
+  assess->add_option("--out", options.out, "The output directory (default: a new one under --runs)")
+      ->type_name("FOLDER");
+  assess->add_flag("--resume", options.resume, "Go on in --out, and keep the runs that it has")->needs("--out");
+  assess->add_flag("--plan-only", options.plan_only,
+                   "Print the failures and their expected time without starting them");
+}
+
 }  // namespace
 
 void add_matrix_commands(CLI::App& app, Arguments& a) {
+  add_assess_command(app, a.matrix);
   add_measure_command(app, a.matrix);
   CLI::App* const matrix =
       app.add_subcommand("matrix", "Plan and run scenarios across environments, versions and substrates")

@@ -39,6 +39,7 @@
 #include "reports/format/figures.h"
 #include "reports/matrix/downtime_report.h"
 #include "reports/matrix/matrix_report.h"
+#include "reports/tested/tested.h"
 #include "scenarios/language/project.h"
 #include "scenarios/language/tuning/tuning.h"
 #include "scenarios/words/words.h"
@@ -179,14 +180,16 @@ std::vector<std::string> runner_of(const MatrixOptions& options) {
   return program_with(options.common, {"run", "--environment", matrix::kAsWritten});
 }
 
-Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const CommonOptions& common) {
+Result<void> write_reports(matrix::MatrixResult& result, const fs::path& folder) {
   matrix::look_for_pages(result, folder);
-  CHAMBER_CHECK(write_matrix_reports(result, folder));
-  if (common.json) {
-    std::fputs(render_matrix_json(result).c_str(), stdout);
-    return {};
-  }
-  std::fputs(downtime_for_terminal(result).c_str(), stdout);
+  return write_matrix_reports(result, folder);
+}
+
+void print_result(const matrix::MatrixResult& result, const fs::path& folder, const CommonOptions& common) {
+  if (common.json) return fmt::print("{}", render_matrix_json(result));
+  Document tested;
+  what_was_tested(result.cases).add_to(tested, true);
+  fmt::print("{}\n{}", to_terminal(tested), downtime_for_terminal(result));
   for (const matrix::LeftOut& group : result.left_out) {
     std::fputs(fmt::format("{:13} {}\n", "left out", escape_terminal(group.text())).c_str(), stdout);
   }
@@ -202,7 +205,6 @@ Result<void> report(matrix::MatrixResult& result, const fs::path& folder, const 
   std::fputs(fmt::format("{}: {}\nreport: {}\n", result.matrix, cases_text(result), (folder / kMatrixHtmlFile).string())
                  .c_str(),
              stdout);
-  return {};
 }
 
 Result<matrix::Plan> saved_plan(const fs::path& folder) {
@@ -229,49 +231,9 @@ void print_setups(const matrix::Plan& made, const language::Catalogue& catalogue
 }
 
 Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {
-  const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
-  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
-  const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
-  CHAMBER_CHECK(check_output_directory(out, matrix::holds_journal));
-  if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
-  const language::Vocabulary& vocabulary = language::standard_vocabulary();
-  const matrix::ScenarioDigests digests(catalogue, vocabulary);
-  const fs::path costs_file = options.costs.empty() ? options.common.runs / "costs.json" : options.costs;
-  matrix::Costs costs = matrix::Costs::load(costs_file);
-  matrix::RunOptions running{
-      .folder = out,
-      .shard = shard.shard,
-      .of = shard.of,
-      .resume = options.resume,
-      .stop_at_first_failure = options.fail_fast,
-      .runner = runner_of(options),
-      .host = program_with(options.common, {"up", "--attached", "--environment", matrix::kAsWritten}),
-      .environment = servers::Surroundings::of_process().environment,
-      .machine = matrix::this_machine(),
-      .costs = costs,
-      .cannot = {}};
-  running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
-  if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
-  // Cells that share the CPUs would measure each other.
-  if (made.is_measurement && options.jobs == "auto") running.jobs = 1;
-  if (attaches_to_platform(made)) running.jobs = 1;
-  if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
-  Targets targets;
-  if (options.runner.empty()) {
-    // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
-    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, targets); };
-  }
-  running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
-  running.interrupted = [] { return interrupted(); };
-  print_setups(made, catalogue, options.common);
-  MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
-  matrix::MatrixResult result = CHAMBER_TRY(matrix::run(made, running, view));
-  CHAMBER_CHECK(write_whole(out / kPlanFile, matrix::to_json(made).dump(1)));
-  CHAMBER_CHECK(costs.save(costs_file));
-  CHAMBER_CHECK(report(result, out, options.common));
-  keep_results(options.common, out);
-  if (result.interrupted)
-    std::fputs(fmt::format("interrupted; --out {} --resume goes on\n", out.string()).c_str(), stderr);
+  const auto [result, out] = CHAMBER_TRY(run_planned(made, options));
+  print_result(result, out, options.common);
+  if (result.interrupted) fmt::print(stderr, "interrupted; --out {} --resume goes on\n", out.string());
   return result.exit_code();
 }
 
@@ -365,7 +327,8 @@ Result<int> run_as_job(const MatrixOptions& options) {
     MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
     return matrix::run_job(made, kubectl, job, view);
   }());
-  CHAMBER_CHECK(report(result, job.folder, options.common));
+  CHAMBER_CHECK(write_reports(result, job.folder));
+  print_result(result, job.folder, options.common);
   keep_results(options.common, job.folder);
   return result.exit_code();
 }
@@ -400,11 +363,57 @@ Result<int> merge(const MatrixOptions& options) {
   }
   matrix::MatrixResult merged = CHAMBER_TRY(matrix::merge(plan, std::move(shards)));
   CHAMBER_CHECK(create_output_directory(out, holds_merged_result));
-  CHAMBER_CHECK(report(merged, out, options.common));
+  CHAMBER_CHECK(write_reports(merged, out));
+  print_result(merged, out, options.common);
   return merged.exit_code();
 }
 
 }  // namespace
+
+Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& options) {
+  const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
+  const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
+  const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
+  CHAMBER_CHECK(check_output_directory(out, matrix::holds_journal));
+  if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
+  const matrix::ScenarioDigests digests(catalogue, vocabulary);
+  const fs::path costs_file = options.costs.empty() ? options.common.runs / "costs.json" : options.costs;
+  matrix::Costs costs = matrix::Costs::load(costs_file);
+  matrix::RunOptions running{
+      .folder = out,
+      .shard = shard.shard,
+      .of = shard.of,
+      .resume = options.resume,
+      .stop_at_first_failure = options.fail_fast,
+      .runner = runner_of(options),
+      .host = program_with(options.common, {"up", "--attached", "--environment", matrix::kAsWritten}),
+      .environment = servers::Surroundings::of_process().environment,
+      .machine = matrix::this_machine(),
+      .costs = costs,
+      .cannot = {}};
+  running.environment["CHAMBER_RESULTS"] = "none";  // the matrix keeps them, and knows more of them
+  if (options.jobs != "auto") running.jobs = CHAMBER_TRY(number_of(options.jobs, 1, "--jobs"));
+  // Cells that share the CPUs would measure each other.
+  if (made.is_measurement && options.jobs == "auto") running.jobs = 1;
+  if (attaches_to_platform(made)) running.jobs = 1;
+  if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
+  Targets targets;
+  if (options.runner.empty()) {
+    // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
+    running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, targets); };
+  }
+  running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
+  running.interrupted = [] { return interrupted(); };
+  print_setups(made, catalogue, options.common);
+  MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
+  matrix::MatrixResult result = CHAMBER_TRY(matrix::run(made, running, view));
+  CHAMBER_CHECK(write_whole(out / kPlanFile, matrix::to_json(made).dump(1)));
+  CHAMBER_CHECK(costs.save(costs_file));
+  CHAMBER_CHECK(write_reports(result, out));
+  keep_results(options.common, out);
+  return RanMatrix{std::move(result), out};
+}
 
 Result<ShardOf> shard_of(const std::string& text) {
   const std::size_t slash = text.find('/');

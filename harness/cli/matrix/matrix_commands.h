@@ -42,8 +42,18 @@ struct MatrixOptions {
   std::vector<std::filesystem::path> in;  // merge: folders of shards
   MatrixJobOptions job = {};
   matrix::MeasureRequest measure = {};
-  bool plan_only = false;  // measure
+  bool plan_only = false;    // measure, assess
+  bool tries_fixes = false;  // assess
 };
+
+struct RanMatrix {
+  matrix::MatrixResult result;
+  std::filesystem::path folder;
+};
+
+// Shows the progress, writes the matrix's reports and stores its results. It prints no result.
+[[nodiscard]] Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& options);
+int assess_command(const MatrixOptions& options);
 int measure_command(const MatrixOptions& options);
 int matrix_plan_command(const MatrixOptions& options);
 int matrix_run_command(const MatrixOptions& options);

@@ -246,10 +246,9 @@ TEST_F(DoctorsStatements, ApplyToThisPlatform) {
                                  HasSubstr("your disruption budget")));
 }
 
-TEST_F(DoctorsStatements, AFailoverIsRecommendedFirst) {
+TEST_F(DoctorsStatements, TheNextStepIsAnAssessment) {
   init("dullest-run-comes-first");
-  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("Next: chamber run vault-leader-killed"),
-                                 ContainsRegex("postgres-killed-and-back +[0-9]+ s")));
+  EXPECT_THAT(diagnosis(), HasSubstr("Next: chamber assess --on "));
 }
 
 }  // namespace

@@ -1,0 +1,100 @@
+#include "matrix/assess/assessment.h"
+
+#include <fmt/ranges.h>
+
+#include <ranges>
+
+#include "harness/base/text.h"
+#include "harness/cell/substrates.h"
+#include "harness/document/json_value.h"
+#include "matrix/plan/stack_overrides.h"
+#include "scenarios/language/tuning/tuning.h"
+#include "scenarios/words/words.h"
+
+namespace chamber::matrix {
+namespace {
+
+Result<StackSetup> setup_of(const AssessRequest& request) {
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
+  return setup_of_environment(request.environment_name, request.environment, vocabulary,
+                              language::stack_shape(vocabulary));
+}
+
+// A failure is named after the component whose clients it hits. It counts if the environment configures that component
+// or one that only stands in front of it.
+Result<std::vector<std::string>> failures_for(const StackSetup& setup, const PlanSources& sources) {
+  std::set<std::string> named;
+  for (const TeamFile& file : setup.own_files.files) named.insert(file.component);
+  for (const Layer& layer : setup.layers) named.insert_range(layer.stack.components | std::views::keys);
+  if (named.contains("loadbalancer") || named.contains("pooler")) named.insert("postgres");  // house: they front it
+  std::vector<std::string> all;
+  std::vector<std::string> own;
+  for (const language::CatalogueEntry& entry : sources.catalogue.entries()) {
+    if (entry.family + "/" != kAssessFamily) continue;
+    all.push_back(entry.name);
+    if (named.contains(entry.name.substr(0, entry.name.find('-')))) own.push_back(entry.name);
+  }
+  return own.empty() ? all : own;
+}
+
+// No standard failure names the monitor, so the environment's settings would not reach it.
+void add_monitor(const StackSetup& setup, Axes& axes) {
+  const auto monitor = setup.layers.back().stack.components.find("metrics");  // house: it has the team's alert rules
+  if (monitor == setup.layers.back().stack.components.end()) return;
+  document::Json settings{{"nodes", 1}};
+  for (const auto& [name, value] : monitor->second.settings.all()) {
+    if (value.source.is_default() || name == "dashboard") continue;
+    settings[name] = document::to_text(*value);
+    if (name != "rules" || settings[name] == "none") continue;
+    settings[name] = document::Json::array();
+    for (const std::string& path : text::split_all(document::to_text(*value), ", "))
+      settings[name].push_back(
+          std::filesystem::proximate(std::filesystem::path(value.source.file()).parent_path() / path));
+  }
+  axes.vary["stack." + monitor->first] = {{settings.dump(), monitor->second.source}};
+}
+
+}  // namespace
+
+Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& sources) {
+  constexpr double kOutageS = 40;  // and the recovery, which no scenario's duration has
+  const StackSetup setup = CHAMBER_TRY(setup_of(request));
+  Matrix matrix;
+  matrix.name.value = "assess";
+  matrix.about.value = "What the standard failures do to clients and data.";
+  matrix.axes.environment = {{request.environment_name, {}}};
+  matrix.axes.configuration = {{"minimal", {}}};
+  matrix.axes.substrate = {{request.on, document::Source::said("--on")}};
+  matrix.axes.phase = {{kComplete, {}}};
+  for (const std::string& name :
+       request.failures.empty() ? CHAMBER_TRY(failures_for(setup, sources)) : request.failures)
+    matrix.axes.scenario.push_back({std::string(kAssessFamily) + name, {}});
+  for (const std::string& one : request.overrides)
+    matrix.axes.vary[one.substr(0, one.find('='))] = {{one.substr(one.find('=') + 1), document::Source::said("a fix")}};
+  add_monitor(setup, matrix.axes);
+  matrix.fit_platform.value = true;
+  Environments environments;
+  Environment& environment = environments.environments[request.environment_name] = request.environment;
+  // A figure from short timeouts would be taken for production's.
+  const Located<std::string> tuning = CHAMBER_TRY(language::users_tuning());
+  if (!environment.tuning && *tuning == language::kUpstream && !names_platform(request.on)) environment.tuning = tuning;
+  environments.configurations.try_emplace(*matrix.axes.configuration.front());
+  Plan plan = CHAMBER_TRY(make_plan(matrix, {environments, sources.catalogue, sources.vocabulary,
+                                             sources.why_not_on_platform, sources.why_no_real_server}));
+  for (Case& test : plan.cases) test.estimate.seconds += kOutageS;
+  return plan;
+}
+
+Result<std::map<std::string, std::string>> places_of_settings(const AssessRequest& request) {
+  std::map<std::string, std::string> places;
+  for (const Layer& layer : CHAMBER_TRY(setup_of(request)).layers) {
+    for (const auto& [component, entry] : layer.stack.components) {
+      for (const auto& [name, value] : entry.settings.all()) {
+        if (!value.source.file().empty()) places[fmt::format("stack.{}.{}", component, name)] = value.source.text();
+      }
+    }
+  }
+  return places;
+}
+
+}  // namespace chamber::matrix

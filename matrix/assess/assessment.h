@@ -1,0 +1,26 @@
+#pragma once
+// The matrix behind `chamber assess`: the scenarios of the family `assess` that fit.
+
+#include "matrix/plan/fitting.h"
+#include "matrix/plan/plan.h"
+
+namespace chamber::matrix {
+
+inline constexpr std::string_view kAssessFamily = "assess/";
+
+struct AssessRequest {
+  std::string on = "local";
+  std::string environment_name = kAsWritten;
+  Environment environment = {};
+  // Without any, the failures of the servers that the environment configures, or else of all.
+  std::vector<std::string> failures = {};
+  std::vector<std::string> overrides = {};  // as for --set
+};
+
+// `sources` need no environments.
+[[nodiscard]] Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& sources);
+
+// Where the environment has a setting such as "stack.postgres.ttl": "own/patroni.yml:9:5". Empty if it has not.
+[[nodiscard]] Result<std::map<std::string, std::string>> places_of_settings(const AssessRequest& request);
+
+}  // namespace chamber::matrix

@@ -1,0 +1,195 @@
+#include "reports/assess/assess_report.h"
+
+#include <fmt/ranges.h>
+
+#include <cmath>
+#include <nlohmann/json.hpp>
+#include <ranges>
+
+#include "harness/base/text.h"
+#include "harness/base/whole_file.h"
+#include "reports/format/figures.h"
+#include "reports/format/html_page.h"
+
+namespace chamber {
+namespace {
+
+// "own/patroni.yml:9:5 has ttl: 60s." Empty if no setting is known to be behind the finding.
+std::string cause_of_finding(const AssessFinding& finding, const Assessment& all) {
+  const auto fix = std::ranges::find_if(all.fixes, [&](const matrix::CandidateFix& one) {
+    return is_for(one, finding) && (finding.setting.empty() || one.setting() == finding.setting);
+  });
+  const bool is_guess = finding.setting.empty() && finding.kind != AssessFinding::Kind::kStall;
+  if (finding.setting.empty() && (is_guess || fix == all.fixes.end())) return "";
+  const std::string setting = finding.setting.empty() ? fix->setting() : finding.setting;
+  const auto& settings = std::ranges::find(all.outcomes, finding.failure, &FailureOutcome::failure)->settings;
+  const std::string value = finding.value.empty() && settings.contains(setting) ? settings.at(setting) : finding.value;
+  const std::string text =
+      fmt::format("It depends on {}{}", setting.starts_with("stack.") ? setting.substr(6) : setting,
+                  value.empty() ? "" : ", which is " + value);
+  if (all.places.contains(setting)) return fmt::format("{} ({}).", text, all.places.at(setting));
+  if (fix == all.fixes.end() || !all.files.contains(fix->file)) return text + ".";
+  return fmt::format("{}: {} has no {}.", text, all.files.at(fix->file),
+                     fix->write.substr(0, fix->write.find_first_of(": ")));
+}
+
+void add_findings(Document& document, const Assessment& all, bool is_brief) {
+  constexpr std::size_t kMostOutages = 3;  // on a terminal
+  std::size_t outages = 0;
+  document.heading("findings", "Findings, each from one run");
+  for (const auto& [index, finding] : std::views::enumerate(ranked_findings(all.outcomes))) {
+    if (finding.kind == AssessFinding::Kind::kOutage && ++outages > kMostOutages && is_brief) break;
+    document.pair(fmt::format("{}. {}", index + 1, text::replaced(std::string(finding.kind_name()), "_", " ")),
+                  {finding.text, {cause_of_finding(finding, all), Phrase::kSoft}});
+  }
+}
+
+void add_outcomes(Document& document, const std::vector<FailureOutcome>& outcomes) {
+  const bool has_rules = std::ranges::any_of(outcomes, [](const FailureOutcome& one) { return !one.alert.empty(); });
+  std::vector<std::string> open;
+  document.heading("failures", "Failures");
+  document.table({"Failure", "Down", "Lost writes", has_rules ? "Alert" : ""});
+  for (const FailureOutcome& one : outcomes) {
+    Phrase about(std::string(text::trim_end(one.about, ".")));
+    about.link = one.link;
+    if (!one.no_verdict.empty()) open.push_back(fmt::format("{}: {}", one.failure, one.no_verdict));
+    const std::string down = !one.no_verdict.empty() || !one.down_s ? "no verdict"
+                             : *one.down_s == 0                     ? "0 s"
+                                                : (one.is_lower_bound ? "at least " : "") + seconds_text(*one.down_s);
+    document.row({{about}, down, one.lost ? count_text(*one.lost) : "not known", one.alert});
+  }
+  document.heading("no-verdict", "No verdict");
+  document.list(open);
+}
+
+std::string range_of_figures(const FixTrial& trial, const std::vector<FailureOutcome>& runs) {
+  const std::vector<double> figures = trial.figures(runs);
+  if (figures.empty()) return "a run without a verdict";
+  if (trial.finding.kind == AssessFinding::Kind::kStall)
+    return fmt::format("a failover in {} of {} runs", std::ranges::count(figures, 1.0), figures.size());
+  const auto [least, most] = std::ranges::minmax(figures);
+  if (trial.finding.kind == AssessFinding::Kind::kData)
+    return least == most ? fmt::format("{} lost writes", most) : fmt::format("{} to {} lost writes", least, most);
+  return most == 0 ? "no outage" : fmt::format("an outage of {:.1f} to {:.1f} s", least, most);
+}
+
+std::string cost_of_trial(const FixTrial& trial) {
+  const auto latency = [](const std::vector<FailureOutcome>& runs) {
+    std::vector<double> medians;
+    for (const FailureOutcome& run : runs) {
+      if (run.median_ms) medians.push_back(*run.median_ms);
+    }
+    std::ranges::sort(medians);
+    return medians.empty() ? "not measured" : milliseconds_text(medians[medians.size() / 2]);
+  };
+  std::string text =
+      fmt::format("The median latency was {} with it, and {} without.", latency(trial.after), latency(trial.before));
+  for (const FailureOutcome& stall : trial.stalls) {
+    const bool moved = std::ranges::contains(stall.findings, AssessFinding::Kind::kStall, &AssessFinding::kind);
+    text += !stall.no_verdict.empty() ? " The stall of 2 s got no verdict."
+            : moved                   ? " With it, a stall of 2 s caused a failover."
+                                      : " With it, a stall of 2 s caused no failover.";
+  }
+  return text;
+}
+
+void add_trials(Document& document, const Assessment& all) {
+  document.heading("fixes", "Fixes that were measured");
+  if (all.trials->empty()) document.text("chamber knows no change to try for these findings.");
+  for (const FixTrial& trial : *all.trials) {
+    const std::string setting = trial.fix.setting();
+    const std::string place = all.places.contains(setting)         ? all.places.at(setting)
+                              : all.files.contains(trial.fix.file) ? all.files.at(trial.fix.file)
+                                                                   : "your " + trial.fix.file + " configuration";
+    const bool helps = trial.is_recommended();
+    document.pair(helps ? Phrase("recommended", Phrase::kPass) : Phrase("not proven", Phrase::kDoubt),
+                  {{helps ? fmt::format("In {}, write {}", place, trial.fix.write) : trial.fix.write, Phrase::kBold},
+                   fmt::format("{} With it: {}. Without: {}. Each side had {}.", trial.before.front().about,
+                               range_of_figures(trial, trial.after), range_of_figures(trial, trial.before),
+                               plural(trial.after.size(), "run")),
+                   {cost_of_trial(trial), Phrase::kSoft}});
+  }
+}
+
+void add_next_steps(Document& document, const Assessment& all) {
+  const std::vector<AssessFinding> findings = ranked_findings(all.outcomes);
+  if (findings.empty()) return;
+  document.heading("next", "Next");
+  const auto has_fix = [&](const AssessFinding& finding) {
+    return std::ranges::any_of(all.fixes, [&](const matrix::CandidateFix& fix) { return is_for(fix, finding); });
+  };
+  if (!all.trials && std::ranges::any_of(findings, has_fix))
+    document.pair("Find a fix", {{"chamber assess --try-fixes", Phrase::kCode}});
+  const FailureOutcome& first = *std::ranges::find(all.outcomes, findings.front().failure, &FailureOutcome::failure);
+  // One run is no maximum, so the limit leaves room.
+  const std::string limit = first.down_s && !first.is_lower_bound
+                                ? fmt::format(" --at-most {:.0f}s", std::ceil(1.5 * *first.down_s + 1))
+                                : "";
+  document.pair("Keep a test",
+                {{fmt::format("chamber new my-{0} --from assess/{0}{1}", first.failure, limit), Phrase::kCode}});
+}
+
+}  // namespace
+
+Document assessment_document(const Assessment& assessment, bool is_brief) {
+  const int code = assessment_exit_code(assessment.outcomes);
+  const auto ran = std::ranges::count(assessment.outcomes, "", &FailureOutcome::no_verdict);
+  Document document;
+  document.verdict(
+      code == 0   ? Judgement::kPass
+      : code == 1 ? Judgement::kFail
+                  : Judgement::kInconclusive,
+      code == 0   ? "Measured"
+      : code == 1 ? "Fail"
+                  : "Incomplete",
+      fmt::format("{} from {} of {}, in {}.", plural(ranked_findings(assessment.outcomes).size(), "finding"), ran,
+                  plural(assessment.outcomes.size(), "failure"), seconds_text(assessment.wall_s)),
+      "assessment");
+  add_findings(document, assessment, is_brief);
+  add_outcomes(document, assessment.outcomes);
+  if (assessment.trials) add_trials(document, assessment);
+  std::set<std::string> warnings;
+  for (const FailureOutcome& one : assessment.outcomes) warnings.insert_range(one.warnings);
+  document.heading("not-tested", "Not tested");
+  document.text(Lines().add(assessment.not_tested).add({warnings.begin(), warnings.end()}));
+  assessment.tested.add_to(document, is_brief);
+  add_next_steps(document, assessment);
+  return document;
+}
+
+std::string render_assessment_json(const Assessment& assessment) {
+  nlohmann::json all{{"findings", nlohmann::json::array()},
+                     {"failures", nlohmann::json::array()},
+                     {"not_tested", assessment.not_tested}};
+  const auto or_null = [](const auto& value) { return value ? nlohmann::json(*value) : nlohmann::json(); };
+  for (const AssessFinding& one : ranked_findings(assessment.outcomes))
+    all["findings"].push_back(
+        {{"kind", one.kind_name()}, {"failure", one.failure}, {"text", one.text}, {"setting", one.setting}});
+  for (const FailureOutcome& one : assessment.outcomes) {
+    all["failures"].push_back({{"failure", one.failure},
+                               {"down_s", or_null(one.down_s)},
+                               {"at_least", one.is_lower_bound},
+                               {"lost_writes", or_null(one.lost)},
+                               {"alert", one.alert},
+                               {"no_verdict", one.no_verdict}});
+  }
+  for (const FixTrial& one : assessment.trials.value_or(std::vector<FixTrial>())) {
+    all["fixes"].push_back({{"set", one.fix.set},
+                            {"failure", one.finding.failure},
+                            {"recommended", one.is_recommended()},
+                            {"with", one.figures(one.after)},
+                            {"without", one.figures(one.before)}});
+  }
+  return all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+}
+
+Result<void> write_assessment(const Assessment& assessment, const std::filesystem::path& folder) {
+  const Document document = assessment_document(assessment, false);
+  CHAMBER_CHECK(write_whole(folder / "assess.md", to_markdown(document)));
+  const std::string header = html::header({"assessment"}, "What breaks, and what would fix it",
+                                          "chamber injected each failure under load, in a fresh copy of the platform.");
+  return write_whole(folder / "assess.html",
+                     html::page(html::plain_page("Assessment – chamber", header + to_html(document))));
+}
+
+}  // namespace chamber

@@ -1,0 +1,230 @@
+#include "reports/assess/findings.h"
+
+#include <fmt/ranges.h>
+
+#include <ranges>
+
+#include "harness/result/data_loss.h"
+#include "matrix/run/violations.h"
+#include "reports/answer/data_loss.h"
+#include "reports/answer/observations.h"
+#include "reports/answer/symptoms.h"
+#include "reports/format/figures.h"
+#include "reports/outage/parts.h"
+#include "reports/run/known_defects.h"
+#include "reports/run/report.h"
+
+namespace chamber {
+namespace {
+
+using FindingKind = AssessFinding::Kind;
+
+// A shorter outage is no finding, and one below the second limit needs no alert.
+constexpr double kLeastOutageS = 3;
+constexpr double kLeastAlertedS = 15;
+
+class RunAssessor {
+ public:
+  RunAssessor(const Report& report, const matrix::Attempt& attempt, FailureOutcome& outcome)
+      : report_(report), attempt_(attempt), outcome_(outcome), workload_(leading_workload(report)) {}
+
+  void assess() {
+    outcome_.settings = report_.plan.by_path;
+    for (const auto& remark : report_.record.platform.value_or(RunRecord::Platform()).remarks) {
+      const auto is_change = [&](const SetupDifference& one) { return remark.text.ends_with(": " + one.text); };
+      if (std::ranges::none_of(report_.record.setup.differences, is_change))
+        outcome_.warnings.push_back(fmt::format("{} ({})", remark.text, remark.seen_in));
+    }
+    if (workload_ != nullptr) measure();
+    add_losses();
+    add_failed_checks();
+    if (outage_ != nullptr && outcome_.no_verdict.empty()) add_outage();
+  }
+
+ private:
+  AssessFinding& add(FindingKind kind, double size, const std::string& text) {
+    return outcome_.findings.emplace_back(kind, outcome_.failure, outcome_.about + " " + text, size);
+  }
+
+  void measure() {
+    const Downtime down = downtime(report_.verdict, *workload_);
+    outage_ = longest_outage(*workload_);
+    outcome_.down_s = down.seconds;
+    outcome_.lost = down.lost_writes;
+    if (workload_->latency) outcome_.median_ms = workload_->latency->p50;
+    stayed_down_ = !down.ended ? "it had not returned when the load ended" : down.at_least_because;
+    // A stall is meant to end by itself.
+    const bool is_stall =
+        std::ranges::any_of(report_.verdict.results, [](const auto& one) { return one.is("roles_kept"); });
+    const auto ended_it = [&](const FaultSpan& fault) {
+      return outage_ != nullptr && fault.end_s && outage_->start_s < *fault.end_s &&
+             std::ranges::contains(outage_->parts, OutagePhase::kFault, &OutagePart::phase);
+    };
+    outcome_.is_lower_bound =
+        !stayed_down_.empty() || (!is_stall && std::ranges::any_of(report_.timeline.faults, ended_it));
+    if (report_.alert_rules.empty() || report_.timeline.faults.empty()) return;
+    // An alert that fired before the failure says nothing about it.
+    const double from_s = report_.timeline.faults.front().start_s;
+    std::map<double, std::string> fired;
+    for (const AlertRuleTimeline& rule : report_.alert_rules) {
+      for (const AlertRuleTimeline::Span& span : rule.spans) {
+        if (span.state == "firing" && span.from_s >= from_s) fired.emplace(span.from_s - from_s, rule.name);
+      }
+    }
+    outcome_.alert =
+        fired.empty() ? "none" : fmt::format("{}, after {}", fired.begin()->second, seconds_text(fired.begin()->first));
+  }
+
+  void add_losses() {
+    for (const Symptom& loss : losses_of(report_.verdict)) {
+      AssessFinding& found = add(FindingKind::kData, static_cast<double>(loss.violation->count), loss.text);
+      found.is_accepted = matrix::unaccepted_losses(attempt_.facts).empty();
+      if (found.is_accepted) found.text += " Your `rpo` covers that.";
+      const LossAdvice advice = loss_advice(report_, loss);
+      if (advice.overrides.empty()) {
+        add_sentence(found.text, advice.evidence);
+      } else {
+        found.setting = advice.overrides.front().substr(0, advice.overrides.front().find('='));
+        found.value = report_.plan.at(found.setting);
+      }
+    }
+  }
+
+  void add_failed_checks() {
+    const std::string defect = known_defect_of(report_);
+    for (const Symptom& symptom : symptoms_of(report_.verdict)) {
+      if (symptom.kind == ViolationClass::kLost && !losses_of(report_.verdict).empty()) continue;
+      if (symptom.check->is("roles_kept")) {
+        add(FindingKind::kStall, 1,
+            fmt::format("That caused a failover, with an outage of {}.", seconds_text(outcome_.down_s.value_or(0))));
+        continue;
+      }
+      const FindingKind kind = symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown;
+      add(kind, 0, symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
+    }
+    // Such as a secret in a log.
+    if (attempt_.status == matrix::Status::kFailed && outcome_.findings.empty())
+      add(FindingKind::kStayedDown, 0, as_sentence("The run failed: " + attempt_.why));
+  }
+
+  void add_outage() {
+    const double length_s = outage_->length_s();
+    const std::string length = (outcome_.is_lower_bound ? "at least " : "") + seconds_text(length_s);
+    if (!stayed_down_.empty()) {
+      add(FindingKind::kStayedDown, length_s, as_sentence("The service did not return by itself: " + stayed_down_));
+      return;
+    }
+    if (outcome_.alert == "none" && length_s >= kLeastAlertedS) {
+      add_sentence(add(FindingKind::kNoAlert, length_s,
+                       fmt::format("No alert fired, although clients were not served for {}.", length))
+                       .text,
+                   missing_series_note(report_.alert_rules));
+    }
+    if (length_s < kLeastOutageS || std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
+      return;
+    std::string text = fmt::format("{} for {}",
+                                   outage_->only_slow       ? "Requests were slow"
+                                   : outage_->partial_share ? "Some new connections failed"
+                                                            : "Clients were not served",
+                                   length);
+    const auto longest = std::ranges::max_element(outage_->parts, {}, &OutagePart::length_s);
+    const bool is_explained = longest != outage_->parts.end() && longest->phase != OutagePhase::kUnattributed;
+    if (is_explained)
+      text += fmt::format(", of which {} were {}", seconds_text(longest->length_s()), phase_label(longest->phase));
+    AssessFinding& found = add(FindingKind::kOutage, length_s, text + ".");
+    if (is_explained) std::tie(found.setting, found.value) = std::pair(longest->setting, longest->value);
+  }
+
+  const Report& report_;
+  const matrix::Attempt& attempt_;
+  FailureOutcome& outcome_;
+  const WorkloadTimeline* workload_;
+  const OutageSpan* outage_ = nullptr;
+  std::string stayed_down_;  // why it counts as that
+};
+
+bool is_grave(const AssessFinding& finding) {
+  return finding.kind <= FindingKind::kStayedDown && !finding.is_accepted;
+}
+
+}  // namespace
+
+std::string_view AssessFinding::kind_name() const {
+  constexpr std::array kNames{"data", "stayed_down", "stall", "no_alert", "outage"};
+  return kNames.at(std::to_underlying(kind));
+}
+
+std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, const std::filesystem::path& folder) {
+  std::vector<FailureOutcome> all;
+  for (const matrix::CaseResult& test : result.cases) {
+    const matrix::Attempt* const attempt = test.telling();
+    const std::string name = test.values.back().substr(test.values.back().find('/') + 1);
+    const bool has_about = attempt != nullptr && !attempt->facts.about.empty();
+    FailureOutcome& outcome = all.emplace_back(name, has_about ? attempt->facts.about : name);
+    if (test.status != matrix::Status::kFailed && !matrix::is_expected(test.status))
+      outcome.no_verdict = fmt::format("{}: {}", to_string(test.status), attempt == nullptr ? test.why : attempt->why);
+    if (attempt == nullptr) continue;
+    outcome.link = attempt->link();
+    const Result<Report> report = load_report(folder / attempt->folder);
+    if (report) RunAssessor(*report, *attempt, outcome).assess();
+    if (!report && outcome.no_verdict.empty())
+      outcome.no_verdict = attempt->why.empty() ? report.error().message() : attempt->why;
+  }
+  std::ranges::stable_sort(all, {}, &FailureOutcome::failure);
+  return all;
+}
+
+std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes) {
+  std::vector<AssessFinding> all;
+  for (const FailureOutcome& outcome : outcomes) all.append_range(outcome.findings);
+  std::ranges::stable_sort(all, {},
+                           [](const AssessFinding& one) { return std::tuple(one.kind, one.is_accepted, -one.size); });
+  std::set<std::pair<FindingKind, std::string>> seen;
+  std::erase_if(all, [&](const AssessFinding& one) {
+    const std::string cause =
+        one.kind == FindingKind::kNoAlert ? one.failure.substr(0, one.failure.find('-')) : one.setting;
+    return !cause.empty() && !seen.emplace(one.kind, cause).second;
+  });
+  return all;
+}
+
+int assessment_exit_code(const std::vector<FailureOutcome>& outcomes) {
+  if (std::ranges::any_of(ranked_findings(outcomes), is_grave)) return 1;
+  const auto has_verdict = [](const FailureOutcome& one) { return one.no_verdict.empty(); };
+  return !outcomes.empty() && std::ranges::all_of(outcomes, has_verdict) ? 0 : 4;
+}
+
+bool is_for(const matrix::CandidateFix& fix, const AssessFinding& finding) {
+  return fix.finding == finding.kind_name() && std::ranges::contains(fix.failures, finding.failure);
+}
+
+std::vector<double> FixTrial::figures(const std::vector<FailureOutcome>& runs) const {
+  std::vector<double> all;
+  for (const FailureOutcome& run : runs) {
+    const bool is_known = finding.kind == FindingKind::kData ? run.lost.has_value() : run.down_s.has_value();
+    if (!run.no_verdict.empty() || !is_known) return {};
+    all.push_back(
+        finding.kind == FindingKind::kData ? static_cast<double>(*run.lost)
+        : finding.kind == FindingKind::kOutage
+            ? *run.down_s
+            : static_cast<double>(std::ranges::count(run.findings, FindingKind::kStall, &AssessFinding::kind)));
+  }
+  return all;
+}
+
+bool FixTrial::is_recommended() const {
+  const std::vector<double> old = figures(before);
+  const std::vector<double> with_fix = figures(after);
+  const auto is_doubtful = [&](const FailureOutcome& run) {
+    const auto is_new = [&](const AssessFinding& one) {
+      return is_grave(one) && std::ranges::none_of(before, [&](const FailureOutcome& earlier) {
+               return std::ranges::contains(earlier.findings, one.kind, &AssessFinding::kind);
+             });
+    };
+    return std::ranges::any_of(run.findings, is_new) || (finding.kind == FindingKind::kOutage && run.is_lower_bound);
+  };
+  return !old.empty() && !with_fix.empty() && std::ranges::max(with_fix) < std::ranges::min(old) &&
+         std::ranges::none_of(after, is_doubtful);
+}
+
+}  // namespace chamber

@@ -1,0 +1,69 @@
+#pragma once
+// What the runs of `chamber assess` showed, and the findings that follow from it.
+
+#include <filesystem>
+#include <map>
+
+#include "matrix/assess/fixes.h"
+#include "matrix/result.h"
+
+namespace chamber {
+
+struct AssessFinding {
+  // In the order of their rank.
+  enum class Kind : std::uint8_t { kData, kStayedDown, kStall, kNoAlert, kOutage };
+
+  Kind kind = Kind::kOutage;
+  std::string failure;  // "postgres-dies"
+  std::string text;
+  double size = 0;           // writes or seconds
+  std::string setting = {};  // behind it: "stack.postgres.ttl"; may be empty
+  std::string value = {};
+  bool is_accepted = false;  // a loss that an RPO covers
+
+  // As CandidateFix::finding.
+  [[nodiscard]] std::string_view kind_name() const;
+};
+
+// One run of one standard failure.
+struct FailureOutcome {
+  std::string failure;
+  std::string about;
+  std::string link = {};        // to its report
+  std::string no_verdict = {};  // why there is none
+  std::optional<double> down_s = {};
+  bool is_lower_bound = false;
+  std::optional<std::uint64_t> lost = {};  // none: not known
+  std::string alert = {};                  // empty: there are no rules
+  std::optional<double> median_ms = {};
+  std::vector<AssessFinding> findings = {};
+  std::vector<std::string> warnings = {};            // about the platform
+  std::map<std::string, std::string> settings = {};  // of its plan
+};
+
+// `folder` is the matrix's.
+[[nodiscard]] std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result,
+                                                      const std::filesystem::path& folder);
+
+// The gravest first. Of those with one kind and one setting, only the largest stays.
+[[nodiscard]] std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes);
+
+// 1 for data that no RPO covers and for a service that stayed down, else 4 if a failure has no verdict, else 0.
+[[nodiscard]] int assessment_exit_code(const std::vector<FailureOutcome>& outcomes);
+
+struct FixTrial {
+  matrix::CandidateFix fix;
+  AssessFinding finding;
+  std::vector<FailureOutcome> before = {};
+  std::vector<FailureOutcome> after = {};
+  std::vector<FailureOutcome> stalls = {};  // with the fix
+
+  // Every run with it was better than every run without, and none brought a graver finding.
+  [[nodiscard]] bool is_recommended() const;
+  // What the finding is about in each run: lost writes, failovers or seconds. Empty unless all runs have a verdict.
+  [[nodiscard]] std::vector<double> figures(const std::vector<FailureOutcome>& runs) const;
+};
+
+[[nodiscard]] bool is_for(const matrix::CandidateFix& fix, const AssessFinding& finding);
+
+}  // namespace chamber
