@@ -55,6 +55,7 @@ FAMILIES = {
     "security": (("security", "single-node", "phases"), 1, 1),
     "defects": (("defects", "track-record"), 1, 1),
     "delivery": (("delivery",), 0, 1),
+    "assess": (("assess",), 1, 1),
 }
 
 # These need releases that no package registry has. They have their own parts, which run what they can.

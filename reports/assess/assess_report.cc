@@ -119,14 +119,14 @@ void add_next_steps(Document& document, const Assessment& all) {
     return std::ranges::any_of(all.fixes, [&](const matrix::CandidateFix& fix) { return is_for(fix, finding); });
   };
   if (!all.trials && std::ranges::any_of(findings, has_fix))
-    document.pair("Find a fix", {{"chamber assess --try-fixes", Phrase::kCode}});
+    document.pair("Find a fix", "Add --try-fixes, which measures the settings that could help.");
   const FailureOutcome& first = *std::ranges::find(all.outcomes, findings.front().failure, &FailureOutcome::failure);
   // One run is no maximum, so the limit leaves room.
   const std::string limit = first.down_s && !first.is_lower_bound
                                 ? fmt::format(" --at-most {:.0f}s", std::ceil(1.5 * *first.down_s + 1))
                                 : "";
-  document.pair("Keep a test",
-                {{fmt::format("chamber new my-{0} --from assess/{0}{1}", first.failure, limit), Phrase::kCode}});
+  document.pair("Keep a test", "This makes the first finding a scenario of your own:");
+  document.command("new", fmt::format("chamber new my-{0} --from assess/{0}{1}", first.failure, limit));
 }
 
 }  // namespace

@@ -98,7 +98,8 @@ OutagePart part_of_piece(const RunEvidence& run, const OutagePiece& piece) {
         !fault.overlaps(piece.start_s + part.length_s() / 2, piece.start_s + part.length_s() / 2))
       continue;
     part.phase = OutagePhase::kStep;
-    part.step = fault.name.substr(kStepKind.size() + 1);
+    part.step = fault.name;
+    part.step.erase(0, kStepKind.size() + 1);
     part.evidence = fmt::format("was spent in the step \"{}\"", part.step);
   }
   return part;

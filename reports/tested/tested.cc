@@ -104,6 +104,11 @@ WhatWasTested what_was_tested(const std::vector<matrix::CaseResult>& cases) {
   }
   for (const auto& [row, count] : std::views::zip(kTestedRows | std::views::values, counts)) {
     for (std::string& line : all.*row) {
+      // Not every run needs every server, which matters only beside another version.
+      const auto is_namesake = [&](const auto& other) {
+        return other.first.starts_with(line.substr(0, line.rfind(' ') + 1));
+      };
+      if (row == &Tested::servers && std::ranges::count_if(count, is_namesake) == 1) continue;
       if (count[line] < runs) line += fmt::format(" ({} of {} runs)", count[line], runs);
     }
   }

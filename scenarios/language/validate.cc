@@ -267,15 +267,14 @@ class Validation {
     }
   }
 
-  // The stack must have the nodes that the event comes from.
   void need_source(const Located<Trigger>& trigger) {
     const std::string& subject = trigger->subject;
     if (trigger->kind == Trigger::Kind::kNamed)
       need_component(component_named_by(subject), quote(subject), trigger.source);
     if (trigger->kind == Trigger::Kind::kRole)
       need_nodes(component_named_by(subject), 2, "a change of " + subject, trigger.source);
-    const auto is_its_load = [&](const LoadEntry& load) { return *load.name() == subject; };
-    if (trigger->kind == Trigger::Kind::kServed && std::ranges::none_of(scenario_.load, is_its_load))
+    const auto name_of = [](const LoadEntry& load) { return *load.name(); };
+    if (trigger->kind == Trigger::Kind::kServed && !std::ranges::contains(scenario_.load, subject, name_of))
       mistakes_.add(trigger.source, fmt::format("the scenario has no load {}; name one of its `load`", quote(subject)));
     if (!trigger->on) return;
     for (const std::string& name : targets_in(*trigger->on)) {

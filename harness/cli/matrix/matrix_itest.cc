@@ -177,7 +177,7 @@ TEST_F(MatrixTest, ShardsMergeAndTheGateAnswers) {
   EXPECT_THAT(half.out, HasSubstr("no shard has a result for it"));
   const Ended no = chamber({"gate", root_ / "half", "--rules", rules});
   EXPECT_EQ(no.code, 1);
-  EXPECT_THAT(no.out, HasSubstr("gate g: NO"));
+  EXPECT_THAT(no.out, HasSubstr("FAILED: Rules met: "));
 }
 
 // What is run is what the scenarios say, not only what they are called.

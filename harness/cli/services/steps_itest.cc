@@ -64,7 +64,7 @@ TEST_F(StepsTest, AFailedStepFailsTheRunAndIsUndoneAndNeverRunAgain) {
       run_steps("", "{at: 200ms, do: run, as: a, command: 'echo locked; exit 3', undo: echo undone, for: 1s}");
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
   EXPECT_THAT(ended.out, HasSubstr("FAIL: The step \"a\""));
-  EXPECT_THAT(ended.out, HasSubstr("exit code 3 (locked)"));
+  EXPECT_THAT(ended.out, HasSubstr("exit code 3.\n  Its output    locked\n"));
   const std::string log = steps_log();
   EXPECT_THAT(log, HasSubstr("\nundone\n"));
   EXPECT_EQ(chamber({"check", last_run()}).code, 1);
