@@ -54,7 +54,11 @@ Result<fs::path> place_of(const std::string& name, const language::Catalogue& ca
   const bool with_family = name.find('/') != std::string::npos;
   if (entry == catalogue.entries().end() && !with_family) return other.parent_path() / (name + ".yaml");
   const fs::path project = CHAMBER_TRY(language::own_project());
-  const fs::path in_family = with_family ? name + ".yaml" : entry->family + "/" + name + ".yaml";
+  // A copy is no standard failure.
+  const fs::path in_family = (with_family                 ? ""
+                              : entry->family == "assess" ? "ours/"
+                                                          : entry->family + "/") +
+                             name + ".yaml";
   if (!project.empty()) return project / "scenarios" / in_family;
   if (can_be_added_to(home_folder())) return home_folder() / "scenarios" / in_family;
   return fs::path(name + ".yaml");

@@ -8,6 +8,7 @@
 #include "harness/cell/substrates.h"
 #include "harness/document/json_value.h"
 #include "matrix/plan/stack_overrides.h"
+#include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/tuning/tuning.h"
 #include "scenarios/words/words.h"
 
@@ -30,7 +31,8 @@ Result<std::vector<std::string>> failures_for(const StackSetup& setup, const Pla
   std::vector<std::string> all;
   std::vector<std::string> own;
   for (const language::CatalogueEntry& entry : sources.catalogue.entries()) {
-    if (entry.family + "/" != kAssessFamily) continue;
+    const auto source = document::Source::at(std::make_shared<const std::string>(entry.file), 1, 1);
+    if (entry.family + "/" != kAssessFamily || !language::is_from_catalogue(source)) continue;
     all.push_back(entry.name);
     if (named.contains(entry.name.substr(0, entry.name.find('-')))) own.push_back(entry.name);
   }
@@ -90,7 +92,9 @@ Result<std::map<std::string, std::string>> places_of_settings(const AssessReques
   for (const Layer& layer : CHAMBER_TRY(setup_of(request)).layers) {
     for (const auto& [component, entry] : layer.stack.components) {
       for (const auto& [name, value] : entry.settings.all()) {
-        if (!value.source.file().empty()) places[fmt::format("stack.{}.{}", component, name)] = value.source.text();
+        // A setting that follows from the lack of a key has the start of its file.
+        if (!value.source.file().empty() && !value.source.text().ends_with(":1:1"))
+          places[fmt::format("stack.{}.{}", component, name)] = value.source.text();
       }
     }
   }

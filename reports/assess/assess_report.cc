@@ -30,7 +30,7 @@ std::string cause_of_finding(const AssessFinding& finding, const Assessment& all
   if (all.places.contains(setting)) return fmt::format("{} ({}).", text, all.places.at(setting));
   if (fix == all.fixes.end() || !all.files.contains(fix->file)) return text + ".";
   return fmt::format("{}: {} has no {}.", text, all.files.at(fix->file),
-                     fix->write.substr(0, fix->write.find_first_of(": ")));
+                     fix->write.substr(1, fix->write.find_first_of(": ") - 1));
 }
 
 void add_findings(Document& document, const Assessment& all, bool is_brief) {
@@ -89,21 +89,28 @@ std::string cost_of_trial(const FixTrial& trial) {
     text += !stall.no_verdict.empty() ? " The stall of 2 s got no verdict."
             : moved                   ? " With it, a stall of 2 s caused a failover."
                                       : " With it, a stall of 2 s caused no failover.";
+    for (const AssessFinding& one : stall.findings) {
+      if (one.kind <= AssessFinding::Kind::kStayedDown) text += " " + one.text;
+    }
   }
   return text;
+}
+
+std::string instruction_for(const matrix::CandidateFix& fix, const Assessment& all) {
+  const std::string file = all.files.contains(fix.file) ? all.files.at(fix.file) : "";
+  const std::string place = all.places.contains(fix.setting()) ? all.places.at(fix.setting()) : file;
+  if (!file.empty() && place.starts_with(file)) return fmt::format("In {}, write {}.", place, fix.write);
+  const std::string text = fmt::format("In your {} configuration, write {}.", fix.file, fix.write);
+  return place.empty() ? text : fmt::format("{} {} describes it, and needs {}.", text, place, fmt::join(fix.set, ", "));
 }
 
 void add_trials(Document& document, const Assessment& all) {
   document.heading("fixes", "Fixes that were measured");
   if (all.trials->empty()) document.text("chamber knows no change to try for these findings.");
   for (const FixTrial& trial : *all.trials) {
-    const std::string setting = trial.fix.setting();
-    const std::string place = all.places.contains(setting)         ? all.places.at(setting)
-                              : all.files.contains(trial.fix.file) ? all.files.at(trial.fix.file)
-                                                                   : "your " + trial.fix.file + " configuration";
     const bool helps = trial.is_recommended();
     document.pair(helps ? Phrase("recommended", Phrase::kPass) : Phrase("not proven", Phrase::kDoubt),
-                  {{helps ? fmt::format("In {}, write {}", place, trial.fix.write) : trial.fix.write, Phrase::kBold},
+                  {{helps ? instruction_for(trial.fix, all) : trial.fix.write, Phrase::kBold},
                    fmt::format("{} With it: {}. Without: {}. Each side had {}.", trial.before.front().about,
                                range_of_figures(trial, trial.after), range_of_figures(trial, trial.before),
                                plural(trial.after.size(), "run")),

@@ -4,6 +4,7 @@
 
 #include <ranges>
 
+#include "harness/check/events/event_notes.h"
 #include "harness/result/data_loss.h"
 #include "matrix/run/violations.h"
 #include "reports/answer/data_loss.h"
@@ -71,6 +72,7 @@ class RunAssessor {
         if (span.state == "firing" && span.from_s >= from_s) fired.emplace(span.from_s - from_s, rule.name);
       }
     }
+    is_unnoticed_ = outage_ != nullptr && (fired.empty() || from_s + fired.begin()->first > outage_->end_s);
     outcome_.alert =
         fired.empty() ? "none" : fmt::format("{}, after {}", fired.begin()->second, seconds_text(fired.begin()->first));
   }
@@ -94,6 +96,7 @@ class RunAssessor {
     const std::string defect = known_defect_of(report_);
     for (const Symptom& symptom : symptoms_of(report_.verdict)) {
       if (symptom.kind == ViolationClass::kLost && !losses_of(report_.verdict).empty()) continue;
+      if (symptom.check->is(kEventsSeenCheck) && !stayed_down_.empty()) continue;
       if (symptom.check->is("roles_kept")) {
         add(FindingKind::kStall, 1,
             fmt::format("That caused a failover, with an outage of {}.", seconds_text(outcome_.down_s.value_or(0))));
@@ -103,22 +106,22 @@ class RunAssessor {
       add(kind, 0, symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
     }
     // Such as a secret in a log.
-    if (attempt_.status == matrix::Status::kFailed && outcome_.findings.empty())
+    if (attempt_.status == matrix::Status::kFailed && outcome_.findings.empty() && stayed_down_.empty())
       add(FindingKind::kStayedDown, 0, as_sentence("The run failed: " + attempt_.why));
   }
 
   void add_outage() {
     const double length_s = outage_->length_s();
     const std::string length = (outcome_.is_lower_bound ? "at least " : "") + seconds_text(length_s);
+    if (is_unnoticed_ && length_s >= kLeastAlertedS) {
+      add_sentence(add(FindingKind::kNoAlert, length_s,
+                       fmt::format("No alert fired while clients were not served, for {}.", length))
+                       .text,
+                   missing_series_note(report_.alert_rules));
+    }
     if (!stayed_down_.empty()) {
       add(FindingKind::kStayedDown, length_s, as_sentence("The service did not return by itself: " + stayed_down_));
       return;
-    }
-    if (outcome_.alert == "none" && length_s >= kLeastAlertedS) {
-      add_sentence(add(FindingKind::kNoAlert, length_s,
-                       fmt::format("No alert fired, although clients were not served for {}.", length))
-                       .text,
-                   missing_series_note(report_.alert_rules));
     }
     if (length_s < kLeastOutageS || std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
@@ -140,7 +143,8 @@ class RunAssessor {
   FailureOutcome& outcome_;
   const WorkloadTimeline* workload_;
   const OutageSpan* outage_ = nullptr;
-  std::string stayed_down_;  // why it counts as that
+  bool is_unnoticed_ = false;  // there are rules, and none fired before the outage had ended
+  std::string stayed_down_;    // why it counts as that
 };
 
 bool is_grave(const AssessFinding& finding) {
@@ -223,8 +227,9 @@ bool FixTrial::is_recommended() const {
     };
     return std::ranges::any_of(run.findings, is_new) || (finding.kind == FindingKind::kOutage && run.is_lower_bound);
   };
+  const auto is_harmful = [](const FailureOutcome& stall) { return std::ranges::any_of(stall.findings, is_grave); };
   return !old.empty() && !with_fix.empty() && std::ranges::max(with_fix) < std::ranges::min(old) &&
-         std::ranges::none_of(after, is_doubtful);
+         std::ranges::none_of(after, is_doubtful) && std::ranges::none_of(stalls, is_harmful);
 }
 
 }  // namespace chamber

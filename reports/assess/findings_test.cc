@@ -50,9 +50,15 @@ TEST(Assessments, RecommendOnlyWhatWasBetterInEveryRun) {
                  runs({30, 24, 33}),
                  runs({18, 20, 22})};
   EXPECT_TRUE(trial.is_recommended());
-  const Assessment shown{
-      .outcomes = runs({30}), .tested = {}, .trials = {{trial}}, .places = {{"stack.postgres.ttl", "p.yml:9:5"}}};
+  const Assessment shown{.outcomes = runs({30}),
+                         .tested = {},
+                         .trials = {{trial}},
+                         .places = {{"stack.postgres.ttl", "p.yml:9:5"}},
+                         .files = {{"patroni", "p.yml"}}};
   EXPECT_THAT(to_terminal(assessment_document(shown, true)), testing::HasSubstr("In p.yml:9:5, write ttl: 20"));
+  FixTrial harmful = trial;
+  harmful.stalls = {outcome_with("stall", Found::kData, 1)};
+  EXPECT_FALSE(harmful.is_recommended());
   for (const auto& spoil : std::vector<std::function<void(FailureOutcome&)>>{
            [](FailureOutcome& run) { run.down_s = 25; }, [](FailureOutcome& run) { run.no_verdict = "error"; },
            [](FailureOutcome& run) { run.is_lower_bound = true; },

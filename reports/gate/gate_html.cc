@@ -44,7 +44,8 @@ void add_objectives(Document& document, const Gate& gate, const Evidence& eviden
   for (const GateObjective& one : all) {
     Lines test{one.about.empty() ? one.scenario : one.about,
                {fmt::format("Load: {} ({})", clients_of(one.workload), plural(one.runs, "run")), Phrase::kSoft}};
-    for (const std::string& difference : one.differences) test.emplace_back("Differs: " + difference, Phrase::kItem);
+    for (const std::string& difference : one.differences)
+      test.emplace_back("Differs from your platform: " + difference, Phrase::kSoft);
     document.row({one.kind,
                   test,
                   one.objective.empty() ? "none stated" : one.objective,

@@ -8,6 +8,7 @@ load:
 steps:
   - {do: vault.step-down}
 checks:
+  - {roles_changed: vault.leader}
   - {linearizable: vault.register}
 fails_when:
   about: A proxy in front of each node acknowledges every 50th write and drops it.

@@ -181,9 +181,9 @@ bool FaultInjection::wait_for_end(const std::optional<Occurrence>& event) {
   }
   if (!sleep_until(latest_end(), request_.stop)) return false;
   if (language::lasts_until_served(entry_)) {
-    // That is a result of the test, and no mistake of its own.
     const std::string text =
         fmt::format("the service was not back after {}, when chamber ended \"{}\"", human(longest_), subject_);
+    context_.recorder.event(EventKind::kNote, kNotServedNote, text);
     context_.recorder.event(EventKind::kNote, std::string(kInterventionNote) + (*entry_.until)->subject, text);
     context_.tell(text);
   } else if (until_) {

@@ -74,6 +74,7 @@ struct Part {
   std::unique_ptr<load::OpenLoop> loop;
   Result<load::LoadSummary> summary = fail(ErrorKind::kHarness, "not run");
   bool is_dead = false;  // it failed through its whole tail
+  std::unique_ptr<std::atomic<Instant>> last_wait = std::make_unique<std::atomic<Instant>>();  // that a fault has seen
 };
 
 Result<Part> make_part(const language::LoadEntry& entry, const BrokenParts& broken, Platform& platform) {
@@ -194,9 +195,10 @@ class Run {
                                     : fmt::format("{} for {}", *plan_.name, human(*plan_.duration)));
     }
     roles.board().watch_loads([this](const std::string& name) {
-      const auto is_it = [&](const Part& part) { return *part.entry->name() == name; };
-      const load::LoadProgress seen = std::ranges::find_if(parts_, is_it)->loop->progress();
-      return seen.longest_wait > Duration::zero() ? now() : seen.last_failure;
+      Part& part = *std::ranges::find_if(parts_, [&](const Part& one) { return *one.entry->name() == name; });
+      const load::LoadProgress seen = part.loop->progress();
+      if (seen.longest_wait > Duration::zero()) *part.last_wait = now();
+      return std::max(part.last_wait->load(), seen.last_failure);
     });
     const double cpu_before = process_cpu_seconds();
     const Duration in_receivers_before = cpu_in_receivers();

@@ -22,6 +22,12 @@ CheckResult check_events_seen(const History& history) {
     result.evidence.push_back(fmt::format("at {}: {}", history.when(event.at), event.detail));
     if (event.subject == kEventMissedNote) missed.push_back(&event);
   }
+  if (const auto down = std::ranges::find(history.events, kNotServedNote, &Event::subject);
+      down != history.events.end()) {
+    result.judgement = Judgement::kFail;
+    result.summary = down->detail;
+    return result;
+  }
   if (missed.empty()) {
     result.judgement = Judgement::kPass;
     result.summary = "no fault missed its event";

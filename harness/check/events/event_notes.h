@@ -9,6 +9,9 @@
 
 namespace chamber {
 
+// A fault with `until: {served}` had to be ended without that. The detail is a sentence.
+inline constexpr const char* kNotServedNote = "not served";
+
 inline constexpr const char* kEventsSeenCheck = "events seen";
 
 // The delays of the EventSeenNotes, in their order.

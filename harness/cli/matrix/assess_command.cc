@@ -31,6 +31,12 @@ class Assessor {
     matrix::Plan plan = CHAMBER_TRY(plan_of(request_));
     if (attaches_to_platform(plan))
       return fail(ErrorKind::kInput, "assess needs cells; use --on local, kind or a platform file");
+    for (const std::string& pattern : in_family(options_.only)) {
+      const auto is_it = [&](const matrix::Case& test) { return matrix::fits_pattern(pattern, test.values.back()); };
+      if (std::ranges::none_of(plan.cases, is_it))
+        return fail(ErrorKind::kInput, "--only {}: no failure that fits has this name; --plan-only lists them",
+                    pattern);
+    }
     if (!options_.only.empty()) CHAMBER_CHECK(matrix::keep_only(plan, {{"scenario", in_family(options_.only)}}));
     if (plan.cases.empty())
       return fail(ErrorKind::kInput, "no standard failure fits; `chamber doctor --on {}` says why", request_.on);
@@ -43,6 +49,8 @@ class Assessor {
     CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     if (options_.tries_fixes && !ran.result.interrupted) {
       CHAMBER_CHECK(try_fixes(assessment, ran.folder));
+      if (interrupted()) assessment.not_tested.emplace_back("the rest of the fixes, because the trial was interrupted");
+      if (interrupted() && assessment.trials->empty()) assessment.trials.reset();
       CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     }
     if (options_.common.json) {
@@ -78,6 +86,13 @@ class Assessor {
   Result<Assessment> assessment_of(const RanMatrix& ran) const {
     Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result.wall_s};
     for (const matrix::LeftOut& group : ran.result.left_out) all.not_tested.push_back(group.text());
+    // A setting that no failure took.
+    for (const std::string& line :
+         ran.result.cases.empty() ? std::vector<std::string>() : ran.result.cases[0].overridden) {
+      const auto has_it = [&](const matrix::CaseResult& test) { return std::ranges::contains(test.overridden, line); };
+      const bool is_applied = line.starts_with("metrics.");  // house: plan_assessment() adds the monitor
+      if (std::ranges::all_of(ran.result.cases, has_it) && !is_applied) all.not_tested.push_back(line);
+    }
     if (ran.result.of > 1) all.not_tested.push_back(fmt::format("the failures outside shard {}", options_.shard));
     if (!names_platform(request_.on)) all.fixes = CHAMBER_TRY(matrix::candidate_fixes());
     all.places = CHAMBER_TRY(matrix::places_of_settings(request_));

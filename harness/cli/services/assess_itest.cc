@@ -26,5 +26,15 @@ TEST_F(AssessTest, RanksLostRowsFirstAndLeadsToATest) {
   EXPECT_THAT(chamber({"describe", "ours"}).out, ContainsRegex("at_most +45s"));
 }
 
+TEST_F(AssessTest, ASingleNodeStaysDownInEveryReport) {
+  add_file(".chamber/matrix/environments.yaml",
+           "default: live\nenvironments:\n  live: {about: Ours., settings: {vault: {nodes: 1}}}\n");
+  EXPECT_EQ(chamber({"assess", "--only", "vault-dies", "--only", "vault-hands-over"}).code, 2);
+  const Ended ended = chamber({"assess", "--only", "vault-dies", "--out", root_ / "out"});
+  EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
+  EXPECT_THAT(ended.out, ContainsRegex("1 finding .*1. stayed down .*The Vault leader dies +at least "));
+  EXPECT_EQ(json_of(root_ / "out/result.json").at("verdict"), "fail");
+}
+
 }  // namespace
 }  // namespace chamber::test
