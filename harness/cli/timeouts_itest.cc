@@ -41,6 +41,16 @@ TEST_F(TimeoutsTest, UpGivesUpAfterTheStartTimeout) {
   EXPECT_EQ(chamber({"up", "minimal", "--set", "timeouts.start=soon"}).code, 2);
 }
 
+TEST_F(TimeoutsTest, DownTakesTheNameThatUpPrints) {
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(root_);
+  const Ended up = chamber({"up", scenario_with("{stop: 20s}"), "--out", "mine"});
+  const Ended down = chamber({"down", "mine"});
+  std::filesystem::current_path(before);
+  EXPECT_EQ(up.code, 0) << up.err;
+  EXPECT_EQ(down.code, 0) << down.err;
+}
+
 TEST_F(TimeoutsTest, DownGivesUpAfterTheStopTimeout) {
   const Ended up = chamber({"up", scenario_with("{stop: 2s}")});
   ASSERT_EQ(up.code, 0) << up.err;

@@ -25,6 +25,10 @@ Result<fs::path> find_cell(const fs::path& root, const std::string& name) {
   if (const fs::path folder(name); folder.has_parent_path()) {
     return find_cell(folder.parent_path(), folder.filename().string());
   }
+  // `up --out NAME` makes a directory here.
+  if (std::error_code absent; !name.empty() && root != "." && fs::exists(fs::path(name) / kControlSocket, absent) &&
+                              !fs::exists(root / name, absent))
+    return find_cell(".", name);
   std::vector<fs::path> live;
   for (const RunEntry& entry : CHAMBER_TRY(list_runs(root))) {
     if (entry.state != RunState::kLive || !fs::exists(entry.path / kControlSocket)) continue;
