@@ -18,6 +18,8 @@ struct SetupDifference {
 };
 
 struct RunSetup {
+  static constexpr const char* kNotFilled = "only what the load wrote";
+
   std::string environment = {};                       // empty: the scenario as it is written
   std::string tuning = {};                            // "fast" or "upstream"; empty with a `platform`
   std::string platform = {};                          // the platform or attach file

@@ -108,8 +108,7 @@ void Progress::event(const nlohmann::json& event) {
     // What comes after the load has no block any more.
     const std::string what = event.value("what", "");
     if (what != "fault" && what != "step") block_.clear();
-    if (verbose_ || (what != "prepare" && what != "final" && what != "check"))
-      line(fmt::format("{:8} {}", what, event.value("text", "")));
+    if (verbose_ || (what != "final" && what != "check")) line(fmt::format("{:8} {}", what, event.value("text", "")));
   } else if (kind == "live") {
     load(event);
   } else {

@@ -33,7 +33,6 @@ Status status_of(Judgement judgement) {
 void add_check_facts(const CheckResult& check, Facts& facts) {
   if (check.judgement == Judgement::kFail && !check.kind().has(CheckKind::kRetryable))
     facts.violations.push_back(check.check);
-  if (check.is(kFilledData) && facts.setup.data.empty()) facts.setup.data = check.summary;  // before 0.10.0
   if (!check.not_enforced.empty()) {
     facts.not_enforced.push_back(
         fmt::format("{} is not enforced ({}): {}", check.check, check.not_enforced, check.summary));
@@ -55,6 +54,7 @@ Facts facts_of(const RunResult& result) {
   facts.machine = run.host.boot_id;
   facts.origin = run.origin;
   facts.setup = run.setup;
+  if (run.setup.data.empty()) facts.setup.data = filled_data_text(result.verdict);  // before 0.10.0
   facts.about = run.scenario.about;
   facts.broken_on_purpose = run.broken_on_purpose;
   facts.environment =

@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <ranges>
 
 #include "fixtures/servers/catalogue.h"
@@ -123,8 +124,13 @@ WhatWasTested what_was_tested(const RunRecord& record) {
 void WhatWasTested::add_to(Document& document, bool is_brief) const {
   const std::size_t most = is_brief ? 5 : 200;
   document.heading("tested", "What was tested");
-  for (const auto& [label, row] : std::span(kTestedRows).first(is_brief ? 3 : kTestedRows.size())) {
+  for (const auto& [index, one] : std::views::enumerate(kTestedRows)) {
+    const auto& [label, row] = one;
     const std::vector<std::string>& lines = this->*row;
+    const bool is_filled = row == &Tested::data && std::ranges::any_of(lines, [](const std::string& line) {
+                             return !line.starts_with(RunSetup::kNotFilled);
+                           });
+    if (is_brief && index >= 3 && !is_filled) continue;
     document.pair(label, row == &Tested::servers || lines.size() == 1 ? Lines(fmt::format("{}", fmt::join(lines, ", ")))
                                                                       : Lines().add(lines, Phrase::kItem, most));
   }

@@ -136,7 +136,6 @@ class Run {
     for (const language::LoadEntry& entry : plan_.load) {
       parts_.push_back(CHAMBER_TRY(make_part(entry, broken_, request_.platform)));
     }
-    if (!parts_.empty()) request_.progress("prepare", fmt::format("{} workloads", parts_.size()));
     CHAMBER_CHECK(side_by_side(parts_, [this](Part& part) {
       return part.workload->prepare(request_.stop, Deadline::in(kPrepare)).context("preparing");
     }));

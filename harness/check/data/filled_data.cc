@@ -26,4 +26,12 @@ CheckResult check_filled_data(const History& history, const std::string& compone
   return result;
 }
 
+std::string filled_data_text(const Verdict& verdict) {
+  std::string text;
+  for (const CheckResult& result : verdict.results) {
+    if (result.is(kFilledData)) text += (text.empty() ? "" : "; ") + result.summary;
+  }
+  return text;
+}
+
 }  // namespace chamber

@@ -15,4 +15,7 @@ inline constexpr const char* kFilledData = "filled_data";
 
 [[nodiscard]] CheckResult check_filled_data(const History& history, const std::string& component);
 
+// What each component was filled with. Empty if none was.
+[[nodiscard]] std::string filled_data_text(const Verdict& verdict);
+
 }  // namespace chamber

@@ -1,10 +1,12 @@
 // `chamber matrix` as users run it. Where the scheduler itself is looked at, a small script stands in for `chamber
 // run`, so that what is measured is the matrix and not the servers.
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
 #include <random>
 
 #include "harness/base/random.h"
+#include "harness/base/text.h"
 #include "harness/cli/test_program.h"
 #include "harness/result/run_result.h"
 #include "matrix/plan/plan.h"
@@ -374,7 +376,7 @@ checks: [{linearizable: vault.register}]
   const Ended ran =
       chamber({"measure", scenario, "--times", "1", "--set", "stack.postgres.dump=" + dump.string(), "--out", out()});
   EXPECT_EQ(ran.code, 0) << ran.out << ran.err;
-  EXPECT_THAT(ran.out,
+  EXPECT_THAT(fmt::format("{}", fmt::join(text::words(ran.out), " ")),
               testing::AllOf(HasSubstr("Downtime of vault.register"), HasSubstr("leases: 20), and a sample of 62 was"),
                              HasSubstr("dump.sql), and a sample of 2 was"),
                              HasSubstr("(objects: 20), and a sample of 20 was")));

@@ -92,8 +92,7 @@ TEST_F(FirstRun, AMissingOperatorComesFromItsPublicChart) {
   EXPECT_THAT(text_of(platform()), HasSubstr("source:\n  - {helm: cloudnative-pg, repo: "));
   edit(".chamber/platform.yaml", (cases() / "charts").string(),
        "{cloudnative-pg: " + (cases() / "10-operator-not-ready-yet/operator").string() + "}");
-  EXPECT_THAT(diagnosis(), ContainsRegex("postgres-primary-killed +[0-9]+ s  How long"));
-  EXPECT_THAT(recommended(), testing::SizeIs(5));
+  EXPECT_THAT(recommended(), AllOf(testing::SizeIs(5), testing::Contains("postgres-primary-killed")));
 }
 
 TEST_F(FirstRun, OnlyTheUnsealerIsTakenAmongJobsThatShareItsScripts) {

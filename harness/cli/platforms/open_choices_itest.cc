@@ -236,14 +236,16 @@ TEST_F(DoctorsStatements, ACloudsBucketNeedsAnAttachFile) {
 
 TEST_F(DoctorsStatements, ApplyToThisPlatform) {
   init("statements-that-do-not-apply");
-  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("performance_multiplier is 5 by default"), Not(HasSubstr("since 2.5")),
-                                 Not(HasSubstr("your disruption budget"))));
+  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("performance_multiplier is 5 by default"), Not(HasSubstr("since 2.5"))));
+  const auto advice = [&] { return chamber({"--json", "doctor", "--on", platform(), "--no-cluster"}).out; };
+  EXPECT_THAT(advice(), Not(HasSubstr("your disruption budget")));
   edit("keys/safe.yaml", "2.4.1", "2.10.0");
   edit("keys/safe.yaml", "path = \"/data\"", "performance_multiplier = 5");
   put("keys/budget.yaml", R"({apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: safe, namespace: keys},
       spec: {maxUnavailable: 1, selector: {matchLabels: {app: safe}}}})");
-  EXPECT_THAT(diagnosis(), AllOf(HasSubstr("performance_multiplier is 5 in the configuration"), HasSubstr("since 2.5"),
-                                 HasSubstr("your disruption budget")));
+  EXPECT_THAT(diagnosis(),
+              AllOf(HasSubstr("performance_multiplier is 5 in the configuration"), HasSubstr("since 2.5")));
+  EXPECT_THAT(advice(), HasSubstr("your disruption budget"));
 }
 
 TEST_F(DoctorsStatements, TheNextStepIsAnAssessment) {

@@ -30,10 +30,10 @@ TEST_F(AssessTest, ASingleNodeStaysDownInEveryReport) {
   add_file(".chamber/matrix/environments.yaml",
            "default: live\nenvironments:\n  live: {about: Ours., settings: {vault: {nodes: 1}}}\n");
   EXPECT_EQ(chamber({"assess", "--only", "vault-dies", "--only", "vault-hands-over"}).code, 2);
-  const Ended ended = chamber({"assess", "--only", "vault-dies", "--out", root_ / "out"});
+  const Ended ended = chamber({"assess", "--only", "vault-dies", "--out", root_ / "assessed"});
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
   EXPECT_THAT(ended.out, ContainsRegex("1 finding .*1. stayed down .*The Vault leader dies +at least "));
-  EXPECT_EQ(json_of(root_ / "out/result.json").at("verdict"), "fail");
+  EXPECT_EQ(json_of(root_ / "assessed/result.json").at("verdict"), "fail");
 }
 
 }  // namespace

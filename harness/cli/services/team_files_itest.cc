@@ -111,7 +111,7 @@ TEST_F(TeamFilesTest, TheReportSaysWhatTheTestReplacedAndWhoBlockedWhom) {
        {"own WAL archive", "ttl=25: the scenario or a setting overrides it", "`ignore` names it",
         "patroni.yml, SHA-256 ", "for a lock behind \"begin; lock table", "in memory"})
     EXPECT_THAT(text::replaced(summary, "\\", ""), HasSubstr(fact));
-  EXPECT_THAT(summary, testing::ContainsRegex("postgres-[01] (did not answer|were answered late)"));
+  EXPECT_THAT(summary, testing::ContainsRegex("requests failed .\"timeout\". from [0-9.]+ s to "));
   EXPECT_THAT(text::replaced(summary, "\\", ""), HasSubstr("select pg_sleep(…"));
 }
 

@@ -112,8 +112,8 @@ RunSetup setup_to_replay(const std::filesystem::path& folder) {
 }
 
 Result<RunSetup> setup_in_cell(Platform& platform, const Verdict& verdict) {
-  const auto filled = std::ranges::find_if(verdict.results, [](const CheckResult& one) { return one.is(kFilledData); });
-  RunSetup setup{.data = filled == verdict.results.end() ? "only what the load wrote" : filled->summary};
+  RunSetup setup{.data = filled_data_text(verdict)};
+  if (setup.data.empty()) setup.data = RunSetup::kNotFilled;
   const auto& in_memory = platform.stack().loses_power;
   setup.data += platform.substrate().pods() == nullptr ? "; in memory"
                 : in_memory.empty()                    ? "; on the host's disk"
