@@ -38,7 +38,8 @@ std::string RunSetup::variant() const {
   if (tuning == "upstream") all.add_override(kUpstreamTuning);
   std::vector<std::string> assignments;
   for (const auto& [path, value] : all.overrides) {
-    if (path != "shift" && path != "seed" && !path.ends_with(".version")) assignments.push_back(path + "=" + value);
+    if (path != "shift" && path != "seed" && !path.ends_with(".version"))
+      assignments.push_back(fmt::format("{}={}", path, value));
   }
   return fmt::format("{}", fmt::join(assignments, ", "));
 }

@@ -54,7 +54,8 @@ WhatWasTested tested_in(const matrix::CaseResult& test, const matrix::Facts& fac
   WhatWasTested tested;
   tested.settings = {(environment.empty() ? "" : "the environment " + environment + ", ") + setup.summary};
   for (const auto& [path, value] : setup.overrides) {
-    if (path != "shift" && path != "seed" && path != "stack.tuning") tested.overrides.push_back(path + "=" + value);
+    if (path != "shift" && path != "seed" && path != "stack.tuning")
+      tested.overrides.push_back(fmt::format("{}={}", path, value));
   }
   for (const std::string& engine : facts.engines) tested.servers.append_range(servers_of_engine(engine));
   tested.differences = differences_for(setup);
