@@ -8,6 +8,7 @@
 #include "harness/cli/commands.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/wire_format.h"
+#include "matrix/assess/assessment.h"
 #include "scenarios/language/catalogue.h"
 #include "scenarios/mutants/mutation.h"
 #include "scenarios/words/words.h"
@@ -43,6 +44,22 @@ Result<std::vector<MutatedScenario>> scenarios_to_mutate(const SelftestCommandOp
   return scenarios;
 }
 
+// The standard failures have no limit on purpose: `chamber assess` reports each outage. Lost data must still fail them.
+void leave_outages_to_assessment(MutatedScenario& scenario) {
+  if (!scenario.mutants || !scenario.name().starts_with(matrix::kAssessFamily) ||
+      !language::is_from_catalogue(scenario.plan.name.source))
+    return;
+  const auto is_outage = [](const mutants::Mutant& one) {
+    return !one.killed() && (one.name.ends_with(" stalled") || one.name == "returns late" || one.name == "flaps" ||
+                             one.name == "no failover");
+  };
+  for (const mutants::Mutant& one : scenario.mutants->applied) {
+    if (is_outage(one))
+      scenario.mutants->not_applied.push_back({one.name, one.subject, "an assessment measures it, and has no limit"});
+  }
+  std::erase_if(scenario.mutants->applied, is_outage);
+}
+
 void mutate_all(std::vector<MutatedScenario>& scenarios, int jobs) {
   std::atomic<std::size_t> next = 0;
   std::vector<std::jthread> threads(static_cast<std::size_t>(jobs));
@@ -50,6 +67,7 @@ void mutate_all(std::vector<MutatedScenario>& scenarios, int jobs) {
     thread = std::jthread([&] {
       for (std::size_t i = next++; i < scenarios.size() && !interrupted(); i = next++) {
         scenarios[i].mutants = mutants::test_mutants(scenarios[i].plan);
+        leave_outages_to_assessment(scenarios[i]);
       }
     });
   }
