@@ -15,6 +15,7 @@ struct Phrase {
   enum class Style : std::uint8_t { kPass, kFail, kDoubt, kPlain, kBold, kSoft, kCode, kItem };
   using enum Style;
 
+  // Implicit, so that a row of a table is a plain list of strings.
   // NOLINTBEGIN(google-explicit-constructor)
   Phrase(std::string words, Style its_style = kPlain) : text(std::move(words)), style(its_style) {}
   Phrase(const char* words) : text(words), style(kPlain) {}
@@ -29,6 +30,7 @@ struct Phrase {
 // Phrases below each other. An empty one is left out.
 struct Lines : std::vector<Phrase> {
   Lines() = default;
+  // Implicit, like those of a Phrase.
   // NOLINTBEGIN(google-explicit-constructor)
   Lines(std::initializer_list<Phrase> phrases);
   Lines(const std::string& text) : Lines({Phrase(text)}) {}

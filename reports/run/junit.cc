@@ -46,7 +46,7 @@ std::string render_junit(const Report& report, const std::filesystem::path& repo
     added.summary = lines.front();
     added.evidence.assign(lines.begin() + 1, lines.end());
   };
-  // What is wrong beyond the checks must turn the suite red too.
+  // A failure outside the checks must also fail the suite.
   if (!conclusion.reasons.empty() || results.empty()) {
     const bool fails = conclusion.judgement == Judgement::kFail && report.verdict.overall != Judgement::kFail;
     add_case("the run itself", fails ? Judgement::kFail : Judgement::kInconclusive,
