@@ -21,6 +21,10 @@ PostgreSQL has an agent and its files only with `backups: true`.
 Every node has its own `/node`, which is also `$HOME`. A command with `on` or `ssh` may change its files,
 and a server reads them at its next start or reload.
 A Vault Agent rewrites the files that it renders into `secrets/`. The data is in `/node/data`.
+The active Vault node writes `/node/audit/audit.log`, which a standby may lack.
+
+After `setup`, each PostgreSQL load creates a table of its name in `$PGDATABASE`, such as `postgres_append` for `postgres.append`.
+It has the columns `key` and `value`, and for the model `append` also `id`.
 
 ## With your files
 
@@ -37,7 +41,6 @@ A cell with files or commands has its programs in `/usr/bin` and `/usr/local/bin
 Each node may create files in `/etc`, `/opt`, `/srv`, `/var`, `/usr/local` and new top directories. They end with the cell.
 """
 
-
 class Cell:
     def __init__(self, program: str, runs: str) -> None:
         self.command = [program, "--runs", runs]
@@ -48,14 +51,11 @@ class Cell:
     def lines(self, command: str, node: str = "operator") -> list[str]:
         return self.chamber("exec", "operator", "ssh", "-n", node, command).splitlines()
 
-
 def code(words: list[str]) -> str:
     return ", ".join(f"`{word}`" for word in sorted(set(words)))
 
-
 def table(title: str, head: list[str], rows: list[list[str]]) -> str:
     return f"\n## {title}\n\n" + "".join(f"| {' | '.join(row)} |\n" for row in [head, ["---"] * len(head), *rows])
-
 
 def node_rows(cell: Cell) -> list[list[str]]:
     names: dict[str, list[str]] = {}
@@ -69,11 +69,11 @@ def node_rows(cell: Cell) -> list[list[str]]:
             continue
         sockets = [line.split() for line in cell.lines("cat /proc/net/tcp /proc/net/tcp6", node)]
         ports = [str(int(one[1].split(":")[1], 16)) for one in sockets if one[3] == "0A" and set(one[1].split(":")[0]) == {"0"}]
-        files = cell.lines("find * -type f ! -path 'data/*' ! -path 'run/*' ! -path 'operator/*'", node)
+        # Only the active Vault node is sure to have an audit log.
+        files = cell.lines("find * -type f ! -path 'audit/*' ! -path 'data/*' ! -path 'run/*' ! -path 'operator/*'", node)
         names_of_units = [unit.split(".")[0].strip() for unit in units if ".service" in unit]
         rows.append([f"`{node}`", code(names_of_units), code(ports), code(own[1:]), code(files)])
     return sorted(rows)
-
 
 def secret_rows(cell: Cell, path: str = "secret/") -> list[list[str]]:
     rows = []
@@ -84,7 +84,6 @@ def secret_rows(cell: Cell, path: str = "secret/") -> list[list[str]]:
             fields = json.loads("".join(cell.lines(f"vault kv get -format=json {path}{name}")))["data"]["data"]
             rows.append([f"`{path}{name}`", code(list(fields))])
     return rows
-
 
 def page_of(cell: Cell) -> str:
     mounts = []
@@ -106,7 +105,6 @@ def page_of(cell: Cell) -> str:
             + table("Database roles", ["Role", "Superuser", "Owns"],
                     [[f"`{name}`", "yes" if is_super == "t" else "no", code(owns.split())] for name, is_super, owns in roles]))
 
-
 def main() -> int:
     with tempfile.TemporaryDirectory() as runs:
         cell = Cell(sys.argv[1], runs)
@@ -123,7 +121,6 @@ def main() -> int:
         PAGE.write_text(page)
     print(*difflib.unified_diff(PAGE.read_text().splitlines(), page.splitlines(), lineterm=""), sep="\n")
     return int(PAGE.read_text() != page)
-
 
 if __name__ == "__main__":
     sys.exit(main())
