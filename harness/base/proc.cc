@@ -5,11 +5,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <utility>
 
+#include "harness/base/clock.h"
 #include "harness/base/text.h"
 
 namespace chamber {
@@ -60,6 +62,51 @@ ProcessStat parse_process_stat(std::string_view text) {
 
 ProcessStat process_stat(pid_t process) {
   return parse_process_stat(process_text(process, "stat"));
+}
+
+std::vector<LiveThread> live_threads(pid_t process) {
+  std::vector<LiveThread> threads;
+  std::error_code gone;
+  for (std::filesystem::directory_iterator entry(fmt::format("/proc/{}/task", process), gone);
+       !gone && entry != std::filesystem::directory_iterator(); entry.increment(gone)) {
+    const std::string id = entry->path().filename();
+    const ProcessStat stat = parse_process_stat(process_text(process, fmt::format("task/{}/stat", id)));
+    if (stat.runs()) threads.push_back({std::stoi(id), stat.state == 't' || stat.state == 'T', stat.state == 'D'});
+  }
+  return threads;
+}
+
+bool is_stopped(pid_t process) {
+  if (const char state = process_stat(process).state; state == 'R' || state == 'S') return false;
+  const std::vector<LiveThread> threads = live_threads(process);
+  if (!std::ranges::all_of(threads, [](const LiveThread& one) { return one.stopped || one.waits_in_kernel; }))
+    return false;
+  if (std::ranges::any_of(threads, &LiveThread::stopped)) return true;
+  std::uint64_t pending = 0;
+  std::istringstream(line_of(fmt::format("/proc/{}/status", process), "ShdPnd")) >> std::hex >> pending;
+  return !threads.empty() && (pending & (std::uint64_t{1} << (SIGSTOP - 1U))) != 0;
+}
+
+Result<bool> signal_processes(const std::function<std::vector<pid_t>()>& list, int number) {
+  bool found = false;
+  const auto signal_each = [&](const std::vector<pid_t>& processes) -> Result<void> {
+    found = found || !processes.empty();
+    for (const pid_t process : processes) {
+      if (kill(process, number) != 0 && errno != ESRCH)
+        return fail_errno(errno, "sending signal {} to process {}", number, process);
+    }
+    return {};
+  };
+  CHAMBER_CHECK(signal_each(list()));
+  // Only a list that is made after all have stopped is complete. The fault's proof reports a process that never stops.
+  const Deadline deadline = Deadline::in(std::chrono::seconds(1));
+  for (int quiet_lists = 0; number == SIGSTOP && quiet_lists < 2 && !deadline.expired();) {
+    std::vector<pid_t> running = list();
+    std::erase_if(running, is_stopped);
+    quiet_lists = running.empty() ? quiet_lists + 1 : 0;
+    CHAMBER_CHECK(signal_each(running));
+  }
+  return found;
 }
 
 std::string process_text(pid_t process, std::string_view file) {

@@ -5,9 +5,12 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "harness/base/result.h"
 
 namespace chamber {
 
@@ -26,6 +29,19 @@ struct ProcessStat {
 [[nodiscard]] ProcessStat process_stat(pid_t process);
 // The same of the text of /proc/ID/stat, for who reads hundreds a second.
 [[nodiscard]] ProcessStat parse_process_stat(std::string_view text);
+
+struct LiveThread {
+  pid_t id = 0;
+  bool stopped = false;
+  bool waits_in_kernel = false;  // uninterruptibly
+};
+[[nodiscard]] std::vector<LiveThread> live_threads(pid_t process);
+// Whether it runs none of its own code until it is continued. A thread that waits in the kernel, as for a stopped child
+// of vfork(2), stops only when it returns from there.
+[[nodiscard]] bool is_stopped(pid_t process);
+
+// Signals the listed processes, and returns whether there was one. SIGSTOP also reaches what they fork meanwhile.
+Result<bool> signal_processes(const std::function<std::vector<pid_t>()>& list, int number);
 
 // The whole of a file of its folder: "cmdline", "environ".
 [[nodiscard]] std::string process_text(pid_t process, std::string_view file);
