@@ -22,7 +22,7 @@ class Result:
     output: str = ""  # the last lines of a failed command; a CI system may keep only the end of a log
     # The checks or assertions that did not pass, for ci/flaky.toml. Empty when the failure must not be excused.
     symptoms: list[str] = dataclasses.field(default_factory=list)
-    is_unsafe: bool = False  # a violation, a failed clean-up or a crash, which no second try may cancel
+    is_unsafe: bool = False  # a violation, a failed clean-up, a crash or an uncaught breakage: no second try may cancel it
     has_started: bool = True  # False for a case that lacks a server
 
 

@@ -52,7 +52,7 @@ class Sample:
 
 
 def confirmed(case: Scenario, folder: pathlib.Path) -> Result:
-    """A failure counts when it repeats. Lost or wrong data, a leak and a crash count at once."""
+    """A failure counts when it repeats. Lost or wrong data, a leak, a crash and an uncaught breakage count at once."""
     first = flaky.set_apart(case.run(folder / "first")[-1])
     if first.status != "failed" or first.is_unsafe:
         return first

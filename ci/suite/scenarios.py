@@ -17,9 +17,15 @@ LACKED_SERVER = "`chamber servers get "
 TIMED_OUT = 124  # the exit code of timeout(1)
 
 
-def checks_not_passed(report: dict[str, Any]) -> list[str]:
-    return [check["check"] for check in report["verdict"]["results"]
-            if check["judgement"] != "pass" and check["check"] != CPU_CHECK]
+def checks_not_passed(report: dict[str, Any]) -> list[dict[str, Any]]:
+    return [check for check in report["verdict"]["results"] if check["judgement"] != "pass" and check["check"] != CPU_CHECK]
+
+
+def symptom_of(check: dict[str, Any]) -> str:
+    """For ci/flaky.toml: "fail latency vault.register p99: SUMMARY (1.3 x limit)"."""
+    budget = check.get("budget") or {}
+    excess = f" ({budget['observed'] / budget['limit']:.1f} x limit)" if budget.get("limit") else ""
+    return f"{check['judgement']} {check['check']}: {check['summary']}{excess}"
 
 
 def checks_that_lacked_cpu(report: dict[str, Any]) -> list[str]:
@@ -49,12 +55,14 @@ def result_of(case: dict[str, Any], out: pathlib.Path) -> Result:
         remark = " ".join(line for line in defects if "outside the affected versions" not in line)
     elif (case["status"] in ("failed", "inconclusive") and "broken" not in case["values"]
           and not attempts[-1]["facts"]["violations"] and report):
-        symptoms = [] if report["reasons"] else checks_not_passed(report)
-        if symptoms and symptoms == checks_that_lacked_cpu(report):
+        checks = [] if report["reasons"] else checks_not_passed(report)
+        symptoms = [symptom_of(check) for check in checks]
+        if checks and [check["check"] for check in checks] == checks_that_lacked_cpu(report):
             status = "inconclusive"
+    is_uncaught = "broken" in case["values"] and case["status"] == "failed"
     return Result(status, case["id"], sum(attempt["seconds"] for attempt in attempts), remark, symptoms=symptoms,
                   has_started=not (case["status"] == "not run" and LACKED_SERVER in case["why"]),
-                  is_unsafe=bool(attempts) and is_unsafe(attempts[-1], report))
+                  is_unsafe=is_uncaught or (bool(attempts) and is_unsafe(attempts[-1], report)))
 
 
 @dataclasses.dataclass(frozen=True)

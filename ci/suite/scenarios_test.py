@@ -1,5 +1,6 @@
 """How the verdicts of scenarios count, and which scenarios a sample runs."""
 
+import dataclasses
 import json
 import pathlib
 import tempfile
@@ -25,7 +26,8 @@ def case(status, *defects, system="healthy", violations=()):
 def judged(status, checks, starved=(), reasons=(), is_clean=True, **of_case):
     results = [{"check": CPU_CHECK, "judgement": "inconclusive" if starved else "pass",
                 "evidence": [LACKED_CPU + name for name in starved]},
-               *({"check": name, "judgement": "fail" if status == "failed" else status} for name in checks)]
+               *({"check": text.partition(": ")[0], "summary": text.partition(": ")[2],
+                  "judgement": "fail" if status == "failed" else status} for text in checks)]
     with tempfile.TemporaryDirectory() as out:
         report = {"reasons": reasons, "verdict": {"results": results}, "run": {"cleanup": {"ok": is_clean}}}
         pathlib.Path(out, "result.json").write_text(json.dumps(report))
@@ -75,10 +77,23 @@ class Excuses(unittest.TestCase):
                 self.assertEqual([result.status for result in Scenario("a").run(OUT)], [status])
 
     def test_a_flaky_scenario_is_excused_only_for_its_symptom(self):
-        self.assertEqual(flaky.set_apart(judged("failed", [LATENCY])).status, "flaky")
-        for other in (judged("failed", [LATENCY, "outage vault.register"]), judged("failed", [LATENCY], reasons=["clean-up"]),
-                      judged("failed", [LATENCY], violations=["no_secret_leaked"])):
+        self.assertEqual(flaky.set_apart(judged("inconclusive", [LATENCY])).status, "flaky")
+        for other in (judged("failed", [LATENCY]), judged("inconclusive", [LATENCY, "outage vault.register"]),
+                      judged("inconclusive", [LATENCY], reasons=["clean-up"]),
+                      judged("inconclusive", [LATENCY], violations=["no_secret_leaked"])):
             self.assertEqual(flaky.set_apart(other).status, "failed")
+
+    def test_locked_objects_excuse_no_object_store_that_stays_down(self):
+        restored = "service restored objectstore.put_get: "
+        locked = "write operations on 2 of 10 keys never succeeded again; no final read of key 3 was answered"
+        for scenario in ("failover/objectstore-node-lost", "failover/rolling-restart"):
+            for verdict, summary, expected in (
+                    ("failed", locked, "flaky"),
+                    ("failed", "read operations on 9 of 10 keys never succeeded again", "failed"),
+                    ("failed", "write operations still failed 6 s after the last fault; " + locked, "failed"),
+                    ("inconclusive", "read operations still failed when the load ended", "failed")):
+                result = judged(verdict, ["outage objectstore.put_get", restored + summary])
+                self.assertEqual(flaky.set_apart(dataclasses.replace(result, name=scenario)).status, expected, summary)
 
     def test_every_flaky_scenario_exists(self):
         self.assertLessEqual({entry.test for entry in flaky.entries() if "/" in entry.test}, catalogue.substrates().keys())
@@ -121,10 +136,13 @@ class SpotChecks(unittest.TestCase):
         failed = Result("failed", name, symptoms=["outage vault.register"])
         self.assertEqual(self.verdict_of(failed, Result("passed", name)), "passed")
         self.assertEqual(self.verdict_of(failed, failed), "failed")
-        self.assertEqual(self.verdict_of(Result("failed", name, symptoms=[LATENCY])), "flaky")
+        self.assertEqual(self.verdict_of(Result("failed", name, symptoms=["inconclusive " + LATENCY])), "flaky")
 
     def test_lost_data_gets_no_second_try(self):
         self.assertEqual(self.verdict_of(judged("failed", [SAFETY], violations=[SAFETY])), "failed")
+
+    def test_an_uncaught_broken_variant_gets_no_second_try(self):
+        self.assertEqual(self.verdict_of(judged("failed", [], system="broken")), "failed")
 
     def test_a_leak_and_a_crash_get_no_second_try(self):
         self.assertEqual(self.verdict_of(judged("failed", [], reasons=["The clean-up failed."], is_clean=False)), "failed")

@@ -420,10 +420,12 @@ class Runner {
 
 }  // namespace
 
-// Neither a violation nor a known defect is retried: a later pass would not undo it.
+// A violation, a known defect and a breakage that no check caught are not retried: a later pass would not undo them.
 bool is_settled(const std::vector<Attempt>& attempts, std::int64_t retries) {
   if (attempts.empty()) return false;
-  return is_expected(status_of(attempts)) || !attempts.back().facts.violations.empty() ||
+  const Attempt& last = attempts.back();
+  const bool is_uncaught = last.facts.broken_on_purpose && last.status == Status::kFailed;
+  return is_expected(status_of(attempts)) || !last.facts.violations.empty() || is_uncaught ||
          static_cast<std::int64_t>(attempts.size()) > retries;
 }
 

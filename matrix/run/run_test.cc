@@ -435,7 +435,8 @@ TEST_F(MatrixShares, ACellThatCantBeHadIsToldForEach) {
 
 TEST_F(MatrixRun, ABrokenSystemPassesWhenThatIsNoticed) {
   add("noticed", "lies");  // its verdict is fail, and it ends with 0
-  add("missed", "loses");
+  add("missed", "loses");  // a second try would end with 0
+  plan_.retries = 1;
   for (Case& test : plan_.cases) test.arguments.insert(test.arguments.begin() + 2, "--broken");
   const MatrixResult result = go(options());
   EXPECT_EQ(result.cases[0].status, Status::kPassed);
