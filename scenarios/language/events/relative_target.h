@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "harness/document/scalars.h"
+
 namespace chamber::language {
 
 struct RelativeTarget {
@@ -21,7 +23,10 @@ struct RelativeTarget {
 };
 
 // What follows the component, for the JSON Schema.
-inline constexpr std::string_view kRelativeTargetPattern = R"(\.(event_node|event_peers|hit_by\.[a-z0-9-]+)(\.one)?)";
+inline constexpr std::string_view kRelativeTargetPattern = R"(\.(event_node|event_peers|hit_by\.[\w -]+)(\.one)?)";
+
+// The name of a fault or a step. It has no punctuation, because it may stand in a target and in a list of targets.
+[[nodiscard]] document::Shape<std::string> fault_name_shape();
 
 // Nothing for any other text.
 [[nodiscard]] std::optional<RelativeTarget> relative_target(std::string_view target);

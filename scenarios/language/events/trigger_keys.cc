@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/language/events/relative_target.h"
 #include "scenarios/language/events/trigger.h"
 
 namespace chamber::language {
@@ -77,10 +78,9 @@ Shape<Trigger> trigger_shape(const TriggerNames& names, bool takes_after) {
   add(Kind::kNamed, names.event, "A node logs this named event.");
   add(Kind::kLog, document::text(), "A node logs a line that contains this text.");
   add(Kind::kRole, names.role, "Another node takes this role.");
-  add(Kind::kStartOf, document::label("a fault's name"), "The fault with this `as` starts.");
-  add(Kind::kEndOf, document::label("a fault's name"), "The fault with this `as` is removed.");
-  add(Kind::kRecoveryFrom, document::label("a fault's name"),
-      "The nodes have recovered from the fault with this `as`.");
+  add(Kind::kStartOf, fault_name_shape(), "The fault with this `as` starts.");
+  add(Kind::kEndOf, fault_name_shape(), "The fault with this `as` is removed.");
+  add(Kind::kRecoveryFrom, fault_name_shape(), "The nodes have recovered from the fault with this `as`.");
   if (takes_after)
     add(Kind::kServed, document::text(100),
         "No request of this load has failed or waited for 5 s. The wait also ends with the servers' own time to "
@@ -119,7 +119,7 @@ TriggerKeys::TriggerKeys(const Vocabulary& vocabulary, Build when)
 }
 
 void TriggerKeys::add_to(document::Object<FaultEntry>& fault, const FaultSpec& spec) const {
-  fault.optional("as", &FaultEntry::as, document::label("a fault's name"), "A name for other faults to refer to.");
+  fault.optional("as", &FaultEntry::as, fault_name_shape(), "A name for other faults to refer to.");
   if (!can_wait_for_event(spec)) return;
   fault
       .optional("when", &FaultEntry::when, &spec == first_with_when_ ? when_ : defined_elsewhere("when", when_),

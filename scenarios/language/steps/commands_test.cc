@@ -60,6 +60,17 @@ TEST(OwnCommands, ChecksHaveNamesOfTheirOwn) {
   EXPECT_EQ(command_check_name(plan.checks.at(2), plan.checks), "command mine");
 }
 
+TEST(OwnCommands, ANameMayHaveSpacesButNoPunctuation) {
+  const auto naming = [](const std::string& name) {
+    return plan_with_commands("", fmt::format("{{at: 1s, do: run, command: a, target: postgres.primary, as: '{0}'}}, "
+                                              "{{at: 2s, when: {{end_of: '{0}'}}, within: 9s, do: kill, for: 1s, "
+                                              "target: 'postgres.hit_by.{0}'}}",
+                                              name));
+  };
+  EXPECT_TRUE(naming("Take the 2nd backup"));
+  for (const char* const name : {"a, b", "a.one", "a ", "1"}) EXPECT_FALSE(naming(name)) << name;
+}
+
 TEST(OwnCommands, ABrokenVariantNamesACheckAsTheReportDoes) {
   const auto naming = [](const std::string& name) {
     return make_plan({.file = "ours/s.yaml",

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "scenarios/language/events/relative_target.h"
 #include "scenarios/language/events/trigger.h"
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/steps/commands.h"
@@ -32,7 +33,7 @@ Json schema_of_steps(const Vocabulary& vocabulary) {
   const auto time = document::duration({Duration(0), std::chrono::hours(24)});
   document::Object<FaultEntry> run("a step", step_spec().doc, {{}, {}, {}, {}, defaults_of(parameters)});
   run.required("run", &FaultEntry::kind, command_shape(), "A text for `bash -euo pipefail`, or a list of arguments.")
-      .optional("name", &FaultEntry::as, document::label("a step's name"), kStepNameDoc)
+      .optional("name", &FaultEntry::as, fault_name_shape(), kStepNameDoc)
       .optional("target", &FaultEntry::target, target_shape(vocabulary),
                 "The nodes that it may affect, resolved when it starts.")
       .optional("for", &FaultEntry::length, time, "The time until its `undo`.")
