@@ -38,14 +38,14 @@ TEST_F(StepsTest, SetupStepsAndChecksShareADirectoryAndAreInTheReport) {
            "#!/bin/sh\necho \"$1 $TARGET_NODES\" >> \"$STEP_DIR/notes\"\necho '<b>noted' > /dev/stderr\n");
   const Ended ended = run_steps(
       "{run: runbooks/note.sh first}, {run: [runbooks/note.sh, '$HOME;']}",
-      "{at: 200ms, do: run, as: a, command: runbooks/note.sh a, target: web.all}, "
-      "{at: 200ms, when: {end_of: a}, within: 1s, do: run, on: web-0, command: runbooks/note.sh $(hostname)}",
+      "{at: 200ms, do: run, as: Note a, command: runbooks/note.sh a, target: web.all}, "
+      "{at: 200ms, when: {end_of: Note a}, within: 1s, do: run, on: web-0, command: runbooks/note.sh $(hostname)}",
       R"({command: 'xargs < $STEP_DIR/notes', prints: 'first $HOME; a web-0 web-0', when: end, name: order}, )"
       R"({command: 'wc -l < $STEP_DIR/notes', at_most: 4, name: lines}, {command: 'curl -sf $WEB_URL/up'})");
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
   EXPECT_EQ(judgement_of("steps succeeded"), "pass");
   EXPECT_EQ(judgement_of("command order"), "pass");
-  EXPECT_THAT(ended.out, HasSubstr("ran the step \"a\""));
+  EXPECT_THAT(ended.out, HasSubstr("ran the step \"Note a\""));
   const std::string page = text_of(last_run() / "report.html");
   EXPECT_THAT(page, HasSubstr("<pre>&lt;b&gt;noted</pre>"));
   EXPECT_THAT(page, HasSubstr("<h3>command lines</h3><div data-numbers"));
@@ -184,6 +184,7 @@ TEST_F(StepsTest, ExecReachesTheOperatorsNodeOfARunningCell) {
   ASSERT_EQ(up.code, 0) << up.err;
   const std::string cell = up.out.substr(0, up.out.find('\n'));
   EXPECT_EQ(chamber({"exec", "operator", "sh", "-c", "echo $WEB_URL"}).out, "http://web:8000\n");
+  EXPECT_EQ(chamber({"exec", "web-0", "sh", "-c", "systemctl is-active web; test -d $STEP_DIR"}).code, 0);
   for (int i = 0; i < 2; ++i) EXPECT_EQ(run("web", {"--in", cell}).code, 0);
 }
 

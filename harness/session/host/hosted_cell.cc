@@ -227,13 +227,12 @@ Result<json> HostedCell::exec(const Message& message) {
   if (message.descriptors.size() != 3) return fail(ErrorKind::kHarness, "exec needs three descriptors");
   std::string node = message.body.at("node");
   ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
-  if (node == kOperator || node == kOperatorNode) {
-    AdministratorNode* const own = platform_->find<AdministratorNode>();
-    if (own == nullptr)
-      return fail(ErrorKind::kInput,
-                  "this cell was made without the operator's node; `chamber up --operator` makes one that has it");
-    node = kOperatorNode;
+  if (node == kOperator) node = kOperatorNode;
+  if (AdministratorNode* const own = platform_->find<AdministratorNode>()) {
     process = CHAMBER_TRY(own->process(node, process.arguments, AdministratorNode::Use::kByHand));
+  } else if (node == kOperatorNode) {
+    return fail(ErrorKind::kInput,
+                "this cell was made without the operator's node; `chamber up --operator` makes one that has it");
   }
   const int code = CHAMBER_TRY(substrate_->commands().exec_interactive(
       node, process, {message.descriptors[0].get(), message.descriptors[1].get(), message.descriptors[2].get()}));
