@@ -88,12 +88,11 @@ Result<int> describe(const DescribeOptions& options) {
   const auto made = language::make_plan(request, reader);
   if (!made) return describe_other_file(options, request.file, made.error());
   const language::Plan& plan = *made;
+  CHAMBER_CHECK(language::require_supported_versions(plan));
   if (const std::string remark = language::name_remark(plan); !remark.empty()) {
     std::fputs(fmt::format("{}\n", remark).c_str(), stderr);
   }
   std::vector<std::string> warnings = CHAMBER_TRY(language::scenario_warnings(request, reader, plan));
-  if (const auto supported = language::require_supported_versions(plan); !supported)
-    warnings.push_back(supported.error().message());
   if (const std::string why = language::why_nowhere(plan); !why.empty()) warnings.push_back(plan.file + ": " + why);
   for (const std::string& warning : warnings) fmt::print(stderr, "warning: {}\n", warning);
   if (plan.stretch) std::fputs((language::stretch_note(plan) + "\n").c_str(), stderr);
