@@ -105,12 +105,19 @@ def keys(properties: dict[str, Schema], names: typing.Collection[str]) -> str:
                   for name, schema in chosen.items()))
 
 
+def upstream_settings(component: str) -> dict[str, str]:
+    """The values of `tuning: upstream`, which a user's scenario gets. The schema's defaults are those of `fast`."""
+    file = ROOT / "fixtures/components" / component / "defaults.yaml"
+    return dict(re.findall(r"sets: \{(\w+): (\w+)\}", file.read_text())) if file.exists() else {}
+
+
 def settings(language: Language) -> str:
     """Those of components, with what they are when nobody writes them; components that have the same one share a line."""
     of: dict[tuple[str, str], list[str]] = {}
     for name, entry in language.components.items():
         for key, schema in parameters(entry, OF_ANY_COMPONENT).items():
-            setting = f"`{key}`" if default_of(schema) is None else f"`{key}: {default_of(schema)}`"
+            default = upstream_settings(name).get(key, default_of(schema))
+            setting = f"`{key}`" if default is None else f"`{key}: {default}`"
             of.setdefault((setting, meaning(language, key, schema)), []).append(f"`{name}`")
     return table(["Setting", "Applies to", "Meaning"], ([key, ", ".join(names), text] for (key, text), names in of.items()))
 
