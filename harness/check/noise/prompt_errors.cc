@@ -65,7 +65,8 @@ class PromptErrors {
       return false;
     const std::string_view error = error_class(history_, one);
     if (error == "not sent" || error == "no connection") return !node_starts_.overlaps(one.start, one.end);
-    return !error.empty() && error != kTimedOut;
+    // A check-and-set conflicts when the answer that it builds on came late.
+    return !error.empty() && error != kTimedOut && error != kOnlyConflicts;
   }
 
   const History& history_;

@@ -49,6 +49,7 @@ TEST_P(OnABusyMachine, SlowAnswersAndErrorsBeforeTheFaultAreInconclusive) {
   EXPECT_EQ(outage(Load(20).stall(5, 20)), Judgement::kInconclusive);
   EXPECT_EQ(outage(Load(20).refuse(5, 20).slow(7, 20, 2)), Judgement::kInconclusive);
   EXPECT_EQ(outage(Load(20).refuse(0.5, 4.5)), Judgement::kInconclusive);
+  EXPECT_EQ(outage(Load(20, 60).refuse(10, 30, Load::writes, "only conflicts")), Judgement::kInconclusive);
 }
 
 TEST_P(OnABusyMachine, ANodeMayStartSlowly) {
