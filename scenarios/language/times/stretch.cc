@@ -50,7 +50,8 @@ document::Source multiplied_source(const document::Source& source, double factor
 // A limit that is written as a duration. A named budget already comes from the slower servers.
 struct FixedLimit {
   const CheckEntry* check;
-  Located<ParameterValue>* parameter;
+  document::Source* source;
+  Duration* length;
   ScaledLimit values;
   bool is_built_in;
 };
@@ -59,17 +60,28 @@ std::vector<FixedLimit> fixed_limits_of(Plan& plan) {
   const Stretch earlier = plan.stretch.value_or(Stretch{});
   std::vector<FixedLimit> limits;
   for (CheckEntry& check : plan.checks) {
-    for (auto& [name, parameter] : check.parameters.all()) {
-      const auto* const budget = std::get_if<Budget>(&parameter.value);
-      if (budget == nullptr || !budget->name.empty() || parameter.source.is_default()) continue;
-      const ScaledLimit now{check.kind + " " + *check.subject, name, budget->fixed, budget->fixed};
+    const auto add = [&](const std::string& name, Located<ParameterValue>& parameter, Duration& length) {
+      const ScaledLimit now{check.kind + " " + *check.subject, name, length, length};
       const auto scaled = std::ranges::find_if(earlier.limits, [&](const ScaledLimit& one) {
         return one.check == now.check && one.parameter == now.parameter && one.used == now.used;
       });
       const bool was_scaled = scaled != earlier.limits.end() && parameter.source.file().empty() &&
                               !parameter.source.is_setting() && !parameter.source.is(document::Source::Kind::kOption);
-      limits.push_back(
-          {&check, &parameter, was_scaled ? *scaled : now, was_scaled || is_from_catalogue(parameter.source)});
+      limits.push_back({&check, &parameter.source, &length, was_scaled ? *scaled : now,
+                        was_scaled || is_from_catalogue(parameter.source)});
+    };
+    for (auto& [name, parameter] : check.parameters.all()) {
+      auto* const budget = std::get_if<Budget>(&parameter.value);
+      if (budget != nullptr && budget->name.empty() && !parameter.source.is_default())
+        add(name, parameter, budget->fixed);
+    }
+    // An action that measures has the limit itself.
+    for (FaultEntry& action : plan.faults) {
+      if (check.kind != "upheld" || *check.subject != *action.kind) continue;
+      for (auto& [name, parameter] : action.parameters.all()) {
+        if (auto* const length = std::get_if<Duration>(&parameter.value); length != nullptr && name == "at_most")
+          add(name, parameter, *length);
+      }
     }
   }
   return limits;
@@ -78,17 +90,24 @@ std::vector<FixedLimit> fixed_limits_of(Plan& plan) {
 void raise_limit(FixedLimit& limit, const SlowerComponent& cause) {
   const Duration longer = multiplied_time(limit.values.written, cause.factor);
   if (longer <= limit.values.used) return;
-  limit.parameter->source =
-      multiplied_source(limit.parameter->source, seconds(longer) / seconds(limit.values.used), cause.why);
-  std::get<Budget>(limit.parameter->value).fixed = limit.values.used = longer;
+  *limit.source = multiplied_source(*limit.source, seconds(longer) / seconds(limit.values.used), cause.why);
+  *limit.length = limit.values.used = longer;
 }
 
 void lengthen_faults(Plan& plan, double factor, const std::string& why) {
   const auto lengthen = [&](Located<Duration>& time) {
     time = {multiplied_time(*time, factor), multiplied_source(time.source, factor, why)};
   };
+  std::optional<std::pair<Duration, Duration>> previous;  // a start as it was, and as it is now
   for (FaultEntry& fault : plan.faults) {
-    if (!fault.follows_steps()) lengthen(fault.at);
+    if (!fault.follows_steps()) {
+      const Duration written = *fault.at;
+      lengthen(fault.at);
+      // Faults less than a second apart are one failure, such as a host that goes silent and dies.
+      if (previous && written >= previous->first && written - previous->first < std::chrono::seconds(1))
+        fault.at.value = previous->second + (written - previous->first);
+      previous = {written, *fault.at};
+    }
     if (fault.length) lengthen(*fault.length);
     // `after` stays: it aims at a moment in an activity, such as a rewind, that takes no longer with longer timeouts.
     if (fault.within) lengthen(*fault.within);

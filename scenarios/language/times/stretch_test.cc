@@ -56,6 +56,25 @@ TEST(Stretch, APlatformChangesNoLimitFromTheCommand) {
   EXPECT_EQ(*longer.checks[1].parameters.get<Duration>("p99"), std::chrono::seconds(1));
 }
 
+TEST(Stretch, TheBuiltInLimitOfAnActionAllowsForTheSlowerFailover) {
+  const auto age = [](std::vector<std::string> overrides) {
+    const auto plan = language::make_plan(
+        {.file = "scenarios/rotation/rotations-on-schedule.yaml", .overrides = std::move(overrides)},
+        language::standard_vocabulary());
+    return on_platform(plan.value(), {{"vault", 2, "slower"}}).faults[0].parameters.get<Duration>("at_most").value();
+  };
+  EXPECT_EQ(age({}), std::chrono::seconds(40));
+  EXPECT_EQ(age({"faults[0].at_most=15s"}), std::chrono::seconds(15));
+}
+
+TEST(Stretch, FaultsLessThanASecondApartStayTogether) {
+  const auto plan =
+      language::make_plan({.file = "scenarios/failover/vault-leader-host-lost.yaml"}, language::standard_vocabulary());
+  const language::Plan longer = on_platform(plan.value(), {{"vault", 4, "slower"}});
+  EXPECT_EQ(*longer.faults[0].at, std::chrono::milliseconds(16000));
+  EXPECT_EQ(*longer.faults[1].at, std::chrono::milliseconds(16200));
+}
+
 constexpr const char* kPatroni4 = "stack.postgres.patroni=4.1.5";
 
 Result<language::Plan> failover_plan(const std::string& name, std::vector<std::string> overrides) {
