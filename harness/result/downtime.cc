@@ -1,6 +1,8 @@
 #include "harness/result/downtime.h"
 
 #include <algorithm>
+#include <map>
+#include <ranges>
 
 #include "harness/document/json_value.h"
 
@@ -20,13 +22,21 @@ Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload) {
     for (const OutagePart& part : longest->parts)
       down.parts.push_back({std::string(to_string(part.phase)), std::max(0.0, part.length_s())});
   }
+  std::map<std::string, double> limits;  // by budget
   for (const CheckResult& check : verdict.results) {
     if (!check.is("outage") || check.subject() != workload.name || !check.budget || !check.not_enforced.empty())
       continue;
     const Budget& budget = *check.budget;
     if (budget.name == "outage " + workload.name) down.seconds = std::max(down.seconds, budget.observed);
-    down.met_limit = (!down.limit_s || down.met_limit) && check.judgement == Judgement::kPass;
-    down.limit_s = std::min(down.limit_s.value_or(budget.limit), budget.limit);
+    down.met_limit = (limits.empty() || down.met_limit) && check.judgement == Judgement::kPass;
+    double& limit = limits.try_emplace(budget.name, budget.limit).first->second;
+    limit = std::min(limit, budget.limit);
+  }
+  // With one limit for reads and one for writes, the longest outage may reach the greater.
+  if (const auto whole = limits.find("outage " + workload.name); whole != limits.end()) {
+    down.limit_s = whole->second;
+  } else if (!limits.empty()) {
+    down.limit_s = std::ranges::max(std::views::values(limits));
   }
   return down;
 }
