@@ -76,6 +76,12 @@ TEST_F(ChamberTest, PassesWithAReportAndLeavesNothing) {
   EXPECT_GT(run.at("secrets").at("searched_files").get<int>(), 5);
 }
 
+TEST_F(ChamberTest, DescribeRefusesAVersionThatRunRefuses) {
+  const Ended ended = chamber({"describe", "postgres-switchover", "--set", "stack.postgres.patroni=9.9.9"});
+  EXPECT_EQ(ended.code, 2);
+  EXPECT_THAT(ended.err, HasSubstr("and not 9.9.9"));
+}
+
 TEST_F(ChamberTest, UntilChecksTheBringUpToThatPhaseAndInjectsNoFault) {
   const Ended ended = run_short({"--until", "vault-init"});
   ASSERT_EQ(ended.code, 0) << ended.out << ended.err;

@@ -1,9 +1,11 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
+#include <system_error>
 
 #include "fixtures/registry/services.h"
 #include "fixtures/servers/surroundings.h"
@@ -196,7 +198,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) try {
   const std::vector<std::string> words(argv + 1, argv + argc);
   if (const auto code = not_for_people(words)) return *code;
   chamber::install_interrupt_handlers();
@@ -231,4 +233,8 @@ int main(int argc, char** argv) {
     if (const auto checked = warn_of_unused_files(words); !checked) return chamber::report_error(checked.error());
   }
   return dispatch(app, arguments);
+} catch (const std::system_error& problem) {
+  // SIGPIPE is ignored, so fmt::print throws when its reader has left, as `head` does.
+  if (problem.code() != std::errc::broken_pipe) throw;
+  return 128 + SIGPIPE;
 }
