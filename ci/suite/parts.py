@@ -62,6 +62,7 @@ FAMILIES = {
 NEED_DOWNLOADS = ("deployment/identity-upgraded", "deployment/objectstore-upgraded", "defects/database-clock-set-back",
                   "defects/identity-removed-key-after-clock-step", "defects/identity-standby-clock-behind",
                   "defects/identity-spins-without-database", "defects/identity-refresh-answer-lost",
+                  "defects/identity-stays-on-demoted-primary",
                   "failover/logins-survive-postgres-failover", "rotation/identity-signing-key-rotated",
                   "rotation/identity-database-password-rotated", "deployment/identity-setup-killed",
                   "defects/openbao-standby-stale-after-snapshot", "defects/openbao-standby-misses-key-rotation")
