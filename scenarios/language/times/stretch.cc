@@ -98,15 +98,21 @@ void lengthen_faults(Plan& plan, double factor, const std::string& why) {
   const auto lengthen = [&](Located<Duration>& time) {
     time = {multiplied_time(*time, factor), multiplied_source(time.source, factor, why)};
   };
-  std::optional<std::pair<Duration, Duration>> previous;  // a start as it was, and as it is now
+  Duration previous_start{};  // as it was
+  Duration joins_until{};
+  Duration moved_by{};
   for (FaultEntry& fault : plan.faults) {
     if (!fault.follows_steps()) {
       const Duration written = *fault.at;
-      lengthen(fault.at);
-      // Faults less than a second apart are one failure, such as a host that goes silent and dies.
-      if (previous && written >= previous->first && written - previous->first < std::chrono::seconds(1))
-        fault.at.value = previous->second + (written - previous->first);
-      previous = {written, *fault.at};
+      // A fault that joins another within a second is one failure with it, such as a host that goes silent and dies.
+      if (written >= previous_start && written < joins_until) {
+        fault.at = {written + moved_by, fault.at.source.followed_by(", moved with the fault before it")};
+      } else {
+        lengthen(fault.at);
+      }
+      previous_start = written;
+      joins_until = written + std::min<Duration>(fault.length ? **fault.length : Duration(), std::chrono::seconds(1));
+      moved_by = *fault.at - written;
     }
     if (fault.length) lengthen(*fault.length);
     // `after` stays: it aims at a moment in an activity, such as a rewind, that takes no longer with longer timeouts.

@@ -73,6 +73,9 @@ TEST(Stretch, FaultsLessThanASecondApartStayTogether) {
   const language::Plan longer = on_platform(plan.value(), {{"vault", 4, "slower"}});
   EXPECT_EQ(*longer.faults[0].at, std::chrono::milliseconds(16000));
   EXPECT_EQ(*longer.faults[1].at, std::chrono::milliseconds(16200));
+  language::Plan in_turn = plan.value();
+  in_turn.faults[0].length->value = std::chrono::milliseconds(100);
+  EXPECT_EQ(*on_platform(in_turn, {{"vault", 4, "slower"}}).faults[1].at, std::chrono::milliseconds(16800));
 }
 
 constexpr const char* kPatroni4 = "stack.postgres.patroni=4.1.5";
