@@ -105,6 +105,13 @@ Result<bool> signal_processes(const std::function<std::vector<pid_t>()>& list, i
     std::erase_if(running, is_stopped);
     quiet_lists = running.empty() ? quiet_lists + 1 : 0;
     CHAMBER_CHECK(signal_each(running));
+    // The kernel gives the signal to the main thread, and the others go on while that one waits in vfork(2).
+    for (const pid_t process : running) {
+      for (const LiveThread& thread : live_threads(process)) {
+        if (!thread.stopped && !thread.waits_in_kernel && tgkill(process, thread.id, SIGSTOP) != 0 && errno != ESRCH)
+          return fail_errno(errno, "stopping thread {} of process {}", thread.id, process);
+      }
+    }
   }
   return found;
 }
