@@ -229,7 +229,16 @@ Result<json> HostedCell::exec(const Message& message) {
   ProcessSpec process{"exec", message.body.at("arguments").get<std::vector<std::string>>(), {}};
   if (node == kOperator) node = kOperatorNode;
   if (AdministratorNode* const own = platform_->find<AdministratorNode>()) {
-    process = CHAMBER_TRY(own->process(node, process.arguments, AdministratorNode::Use::kByHand));
+    Result<ProcessSpec> as_step = own->process(node, process.arguments, AdministratorNode::Use::kByHand);
+    if (node == kOperatorNode) {
+      process = CHAMBER_TRY(std::move(as_step));
+    } else if (as_step) {
+      as_step->directory = process.directory;
+      process = *std::move(as_step);
+    } else {
+      // A damaged node, such as one with a full disk, is the one to look into.
+      log::warn("exec on {} lacks the programs and logins of a step: {}", node, as_step.error());
+    }
   } else if (node == kOperatorNode) {
     return fail(ErrorKind::kInput,
                 "this cell was made without the operator's node; `chamber up --operator` makes one that has it");
