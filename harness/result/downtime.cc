@@ -23,6 +23,7 @@ Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload) {
       down.parts.push_back({std::string(to_string(part.phase)), std::max(0.0, part.length_s())});
   }
   std::map<std::string, double> limits;  // by budget
+  std::optional<double> missed;
   for (const CheckResult& check : verdict.results) {
     if (!check.is("outage") || check.subject() != workload.name || !check.budget || !check.not_enforced.empty())
       continue;
@@ -31,9 +32,12 @@ Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload) {
     down.met_limit = (limits.empty() || down.met_limit) && check.judgement == Judgement::kPass;
     double& limit = limits.try_emplace(budget.name, budget.limit).first->second;
     limit = std::min(limit, budget.limit);
+    if (!budget.kept()) missed = std::min(missed.value_or(budget.limit), budget.limit);
   }
   // With one limit for reads and one for writes, the longest outage may reach the greater.
-  if (const auto whole = limits.find("outage " + workload.name); whole != limits.end()) {
+  if (missed) {
+    down.limit_s = missed;
+  } else if (const auto whole = limits.find("outage " + workload.name); whole != limits.end()) {
     down.limit_s = whole->second;
   } else if (!limits.empty()) {
     down.limit_s = std::ranges::max(std::views::values(limits));

@@ -20,6 +20,8 @@ TEST(Downtime, HasTheLimitThatItsLongestOutageMayReach) {
   EXPECT_EQ(downtime(Verdict::of(checks), workload).limit_s, 14);
   checks.push_back(outage_limited_to("outage w", 9));
   EXPECT_EQ(downtime(Verdict::of(checks), workload).limit_s, 9);
+  checks.push_back(outage_limited_to("outage w reads", 0.5));
+  EXPECT_EQ(downtime(Verdict::of(checks), workload).limit_s, 0.5) << "the one that was missed";
 }
 
 }  // namespace
