@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "harness/base/text.h"
+
 namespace chamber::language {
 namespace {
 
@@ -10,7 +12,7 @@ bool is_fault_name(std::string_view name) {
   constexpr std::size_t kLongest = 63;
   const auto fits = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_' || c == ' '; };
   return !name.empty() && name.size() <= kLongest && std::isalpha(static_cast<unsigned char>(name.front())) != 0 &&
-         name.back() != ' ' && std::ranges::all_of(name, fits);
+         name.back() != ' ' && text::lower(name) != "null" && std::ranges::all_of(name, fits);
 }
 
 }  // namespace
@@ -19,7 +21,7 @@ document::Shape<std::string> fault_name_shape() {
   const auto parse = [](const document::Node& node) -> document::Parsed<std::string> {
     if (is_fault_name(node.text)) return node.text;
     return std::unexpected(fmt::format(
-        R"({} can't be a name; use letters, digits, spaces, "-" and "_", a letter first, at most 63 characters)",
+        R"({} can't be a name; use letters, digits, spaces, "-" and "_", a letter first, at most 63 characters, and not "null")",
         document::quote(node.text)));
   };
   return document::scalar<std::string>("a name", {{"type", "string"}, {"pattern", R"(^[A-Za-z]([\w -]{0,61}[\w-])?$)"}},

@@ -68,7 +68,7 @@ TEST(OwnCommands, ANameMayHaveSpacesButNoPunctuation) {
                                               name));
   };
   EXPECT_TRUE(naming("Take the 2nd backup"));
-  for (const char* const name : {"a, b", "a.one", "a ", "1"}) EXPECT_FALSE(naming(name)) << name;
+  for (const char* const name : {"a, b", "a.one", "a ", "1", "Null"}) EXPECT_FALSE(naming(name)) << name;
 }
 
 TEST(OwnCommands, ABrokenVariantNamesACheckAsTheReportDoes) {
