@@ -41,6 +41,7 @@ A cell with files or commands has its programs in `/usr/bin` and `/usr/local/bin
 Each node may create files in `/etc`, `/opt`, `/srv`, `/var`, `/usr/local` and new top directories. They end with the cell.
 """
 
+
 class Cell:
     def __init__(self, program: str, runs: str) -> None:
         self.command = [program, "--runs", runs]
@@ -51,11 +52,14 @@ class Cell:
     def lines(self, command: str, node: str = "operator") -> list[str]:
         return self.chamber("exec", "operator", "ssh", "-n", node, command).splitlines()
 
+
 def code(words: list[str]) -> str:
     return ", ".join(f"`{word}`" for word in sorted(set(words)))
 
+
 def table(title: str, head: list[str], rows: list[list[str]]) -> str:
     return f"\n## {title}\n\n" + "".join(f"| {' | '.join(row)} |\n" for row in [head, ["---"] * len(head), *rows])
+
 
 def node_rows(cell: Cell) -> list[list[str]]:
     names: dict[str, list[str]] = {}
@@ -75,6 +79,7 @@ def node_rows(cell: Cell) -> list[list[str]]:
         rows.append([f"`{node}`", code(names_of_units), code(ports), code(own[1:]), code(files)])
     return sorted(rows)
 
+
 def secret_rows(cell: Cell, path: str = "secret/") -> list[list[str]]:
     rows = []
     for name in json.loads("".join(cell.lines(f"vault kv list -format=json {path}"))):
@@ -84,6 +89,7 @@ def secret_rows(cell: Cell, path: str = "secret/") -> list[list[str]]:
             fields = json.loads("".join(cell.lines(f"vault kv get -format=json {path}{name}")))["data"]["data"]
             rows.append([f"`{path}{name}`", code(list(fields))])
     return rows
+
 
 def page_of(cell: Cell) -> str:
     mounts = []
@@ -105,6 +111,7 @@ def page_of(cell: Cell) -> str:
             + table("Database roles", ["Role", "Superuser", "Owns"],
                     [[f"`{name}`", "yes" if is_super == "t" else "no", code(owns.split())] for name, is_super, owns in roles]))
 
+
 def main() -> int:
     with tempfile.TemporaryDirectory() as runs:
         cell = Cell(sys.argv[1], runs)
@@ -121,6 +128,7 @@ def main() -> int:
         PAGE.write_text(page)
     print(*difflib.unified_diff(PAGE.read_text().splitlines(), page.splitlines(), lineterm=""), sep="\n")
     return int(PAGE.read_text() != page)
+
 
 if __name__ == "__main__":
     sys.exit(main())

@@ -85,7 +85,7 @@ class Excuses(unittest.TestCase):
 
     def test_locked_objects_excuse_no_object_store_that_stays_down(self):
         restored = "service restored objectstore.put_get: "
-        locked = "write operations on 2 of 10 keys never succeeded again; no final read of key 3 was answered"
+        locked = "write operations on 2 of 10 keys never succeeded again"
         for scenario in ("failover/objectstore-node-lost", "failover/rolling-restart"):
             for verdict, summary, expected in (
                     ("failed", locked, "flaky"),
