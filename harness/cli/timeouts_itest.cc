@@ -42,11 +42,9 @@ TEST_F(TimeoutsTest, UpGivesUpAfterTheStartTimeout) {
 }
 
 TEST_F(TimeoutsTest, DownTakesTheNameThatUpPrints) {
-  const std::filesystem::path before = std::filesystem::current_path();
-  std::filesystem::current_path(root_);
+  wrapper_ = {"/usr/bin/env", "--chdir", root_};
   const Ended up = chamber({"up", scenario_with("{stop: 20s}"), "--out", "mine"});
   const Ended down = chamber({"down", "mine"});
-  std::filesystem::current_path(before);
   EXPECT_EQ(up.code, 0) << up.err;
   EXPECT_EQ(down.code, 0) << down.err;
 }
