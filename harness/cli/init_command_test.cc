@@ -274,9 +274,9 @@ TEST_F(Repository, TakesNewScenarios) {
 
 TEST_F(Repository, WithoutAFolderOfItsOwnTakesThemWhereOneStands) {
   // As a package lays the data out: no checkout.
-  fs::create_directory(root_ / "data");
-  for (const char* const name : {"scenarios", "matrix"})
-    fs::create_directory_symlink(home_ / name, root_ / "data" / name);
+  fs::create_directories(root_ / "data/fixtures");
+  for (const char* const name : {"scenarios", "matrix", "fixtures/servers.yaml"})
+    fs::create_symlink(home_ / name, root_ / "data" / name);
   ::setenv("CHAMBER_HOME", (root_ / "data").c_str(), 1);
   const Ended begun = run([] { return new_command("mine", "vault-leader-killed"); });
   EXPECT_EQ(begun.out, "mine.yaml\n") << begun.err;
