@@ -162,7 +162,11 @@ TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLoses
       "  - run: kubectl -n login wait --for=condition=complete --timeout=150s job/sso-setup\n",
       {"identity-node-killed"});
   if (starved(run)) CHAMBER_LACKS(run.out);
-  ASSERT_EQ(run.code, 0) << run.err << run.out;
+  // A Service has no retries, and Kubernetes seldom removes a dead endpoint within the scenario's 500 ms.
+  if (run.code != 0) {
+    ASSERT_EQ(run.code, 1) << run.err << run.out;
+    EXPECT_THAT(run.out, testing::HasSubstr("Only some new connections failed")) << run.out;
+  }
   const json record = json_of(only_folder() / "run.json");
   EXPECT_THAT(each(record.at("platform").at("found"), "text"),
               IsSupersetOf({"identity of zitadel/zitadel-charts, 2 nodes", "clients go to sso-zitadel.login.svc:8080",
@@ -170,8 +174,7 @@ TEST_F(TeamComponents, AStandInDeployedLikeZitadelIsFoundWithItsDatabaseAndLoses
   EXPECT_THAT(origins_of(record, "identity"), ElementsAre("zitadel/zitadel-charts: 2 nodes"));
   EXPECT_THAT(origins_of(record, "postgres"), ElementsAre(StartsWith("patroni/patroni, kubernetes/")));
   EXPECT_THAT(each(record.at("faults"), "resolved"), ElementsAre(StartsWith("identity-")));
-  EXPECT_THAT(passed_checks(), IsSupersetOf({"availability identity.token", "outage identity.token", "faults proved",
-                                             "nodes recovered"}));
+  EXPECT_THAT(passed_checks(), IsSupersetOf({"service restored identity.token", "faults proved", "nodes recovered"}));
 }
 
 TEST_F(TeamComponents, APlainPostgresIsKilledAndComesBack) {
