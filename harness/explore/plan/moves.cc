@@ -38,7 +38,7 @@ std::vector<std::string> aims_at(const std::string& component, const Member& mem
     for (const language::TargetSpec& target : language::standard_vocabulary().targets) {
       const bool is_one = target.is_role || (target.name.ends_with(".one") && target.name != component + ".one");
       if (target.component == component && is_one && target.name != member.leader &&
-          !member.vacant_roles.contains(target.name) && target.name.find(".event_") == std::string::npos)
+          target.name.find(".event_") == std::string::npos)
         aims.push_back(target.name);
     }
   } else {

@@ -59,12 +59,6 @@ TEST(ExploreSpace, HasDiskFaultsOnlyForComponentsWithData) {
   EXPECT_THAT(with_disk, ElementsAre("dcs", "postgres"));
 }
 
-TEST(ExploreSpace, AimsAtNoRoleThatNoNodeHas) {
-  EXPECT_TRUE(space_of({"postgres-switchover"}).moves.contains("kill postgres.sync"));
-  const Space space = space_of({"postgres-switchover", "", {"stack.postgres.replication=asynchronous"}});
-  for (const auto& [label, move] : space.moves) EXPECT_NE(move.target, "postgres.sync") << label;
-}
-
 TEST(ExploreSpace, KeepsCurrentVersions) {
   const Space space = space_of({"postgres-switchover", "", {"stack.versions=current"}});
   EXPECT_EQ(std::ranges::count(space.variants, "quorum", &Variant::name), 1);

@@ -43,9 +43,6 @@ Member member_from(const language::ResolvedComponent& component, const Base& bas
   }
   const auto role = std::ranges::find_if(definition.targets, &language::TargetSpec::is_role);
   if (role != definition.targets.end() && member.nodes > 1) member.leader = role->name;
-  for (const language::TargetSpec& target : definition.targets) {
-    if (target.why_vacant != nullptr && !target.why_vacant(component).empty()) member.vacant_roles.insert(target.name);
-  }
   return member;
 }
 

@@ -47,10 +47,9 @@ struct Move : ListedFault {
 struct Member {
   std::int64_t nodes = 1;
   std::int64_t tolerates = 0;
-  bool is_own = false;                      // a team's service
-  bool fails_over = false;                  // within a budget that follows from its settings
-  std::string leader = {};                  // the target; empty: it has no such role
-  std::set<std::string> vacant_roles = {};  // the targets that its settings give to no node
+  bool is_own = false;      // a team's service
+  bool fails_over = false;  // within a budget that follows from its settings
+  std::string leader = {};  // the target; empty: it has no such role
   Duration detection{};
   Duration budget{};
   Duration silent_budget{};                // after a node has vanished without closing its connections
