@@ -4,6 +4,7 @@
 #include "harness/base/text.h"
 #include "harness/check/evidence.h"
 #include "harness/check/kinds.h"
+#include "harness/check/steps/steps_succeeded.h"
 #include "reports/evidence/outage_spans.h"
 #include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
