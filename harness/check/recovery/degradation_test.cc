@@ -135,9 +135,10 @@ TEST(AsGoodAsBefore, AStrayErrorIsNoOutageAtAnyRate) {
     const Load load = Load(rate).refuse(33, 33.001).refuse(40 - 1.1 / rate, 40);
     expect_clean(again(load.history));
     expect_clean(restored(load));
-    EXPECT_EQ(outage(load.history, 0.1).summary, "no outage") << rate;
+    EXPECT_THAT(outage(load.history, 0.1).summary, testing::StartsWith("no outage, but ")) << rate;
   }
-  EXPECT_EQ(outage(Load(10).refuse(0, 40, one_in(21)).history, 0.5).summary, "no outage");
+  EXPECT_EQ(outage(Load(10).refuse(0, 40, one_in(21)).history, 0.5).summary,
+            "no outage, but 20 of its requests failed");
 }
 
 TEST(AsGoodAsBefore, WideLatenciesAreNoOutageAndHideNoStall) {

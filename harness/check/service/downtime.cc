@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <span>
 
 #include "harness/check/baseline/baseline.h"
@@ -9,6 +10,7 @@
 #include "harness/check/run_facts.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/latency.h"
+#include "harness/check/service/scattered.h"
 #include "harness/check/time/window_index.h"
 #include "harness/check/violations.h"
 #include "harness/history/begun.h"
@@ -220,6 +222,8 @@ struct DowntimeFinder {
         add_failures(stream, group, kind);
       }
     }
+    // A rule with a latency limit or a lower share says itself how many requests may fail.
+    if (!are_probes && !rule.slower_than && rule.share >= DowntimeRule().share) add_episodes(stream, kind);
     for (const auto& group : bad_groups(stream, window, rule.share, /*with_slow=*/true)) {
       if (group.size() >= kLeastGroup) {
         add_stalls(stream, group, kind);
@@ -227,6 +231,25 @@ struct DowntimeFinder {
       } else if (!are_probes && !rule.slower_than) {
         for (const std::size_t i : group) add_stray(stream[i], stream[group.back()], kind);
       }
+    }
+  }
+
+  // Like the others, the last failure stands for the requests until the next one was due.
+  void add_episodes(const RequestStream& stream, const std::optional<std::string>& kind) {
+    constexpr std::size_t kGapsToShowTheEnd = 3;
+    const std::vector<bool> has_failed(std::from_range, stream | std::views::transform(&TimedRequest::failed));
+    for (const FailureEpisode& episode : failure_episodes(has_failed, 1 - DowntimeRule().share)) {
+      const TimedRequest& last = stream[episode.last];
+      const Instant next_due = stream[std::min(episode.last + episode.usual_gap + 1, stream.size() - 1)].at;
+      Outage period{stream[episode.first].at, std::max(relief(last), next_due), end_after(last.at), episode.failed};
+      // At a low rate, a brief outage at the start and at the end of each fault looks the same.
+      std::size_t of_faults = 0;
+      faults.for_each(period.from, period.to, [&](std::size_t) { of_faults += 2; });
+      if (episode.short_runs + 2 < kLeastShortRuns + of_faults) continue;
+      if (episode.last + kGapsToShowTheEnd * episode.usual_gap >= stream.size())
+        period.end = std::max(period.end, Outage::End::kUnconfirmed);
+      period.kind = kind;
+      found.push_back(period);
     }
   }
 

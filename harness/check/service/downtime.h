@@ -11,6 +11,7 @@
 // 5. Slow requests that go on outside the faults, without their waits shrinking, are down for all that time.
 // 6. Any other bad request is a stray. It is an outage only if the requests after it were not served in time either.
 // 7. Probes are too few for a window, so failures of some of them are joined by the number of probes between them.
+// 8. Failures that keep coming above the share are down for all their time, however few a window has (scattered.h).
 #pragma once
 
 #include <cstdint>

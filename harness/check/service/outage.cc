@@ -19,6 +19,12 @@ void add_probe_evidence(const History& history, const std::string& workload, Che
     result.evidence.push_back(fmt::format("probes on a new connection: {} failed with \"{}\"", count, error));
 }
 
+std::string no_outage_text(const History& history, const std::vector<const Operation*>& operations, Which which) {
+  const auto failed = std::ranges::count_if(
+      operations, [&](const Operation* one) { return !one->final && is(*one, which) && !served(history, *one); });
+  return failed == 0 ? "no outage" : fmt::format("no outage, but {} of its requests failed", failed);
+}
+
 void add_evidence(const History& history, const std::vector<Outage>& outages, CheckResult& result) {
   for (const Outage& outage : outages) {
     if (result.evidence.size() == kMostEvidence) {
@@ -90,7 +96,7 @@ CheckResult check_outage(const History& history, const OutageOptions& options) {
   const Duration observed = outages.empty() ? Duration() : std::ranges::max(outages, {}, &Outage::length).length();
   const Outage::End end = outages.empty() ? Outage::End::kRecovered : std::ranges::max(outages, {}, &Outage::end).end;
   const bool back = end == Outage::End::kRecovered;
-  result.summary = outages.empty() ? "no outage"
+  result.summary = outages.empty() ? no_outage_text(history, operations, options.which)
                                    : fmt::format("{} outage{}, the longest {}", outages.size(),
                                                  outages.size() == 1 ? "" : "s", human(observed));
   Duration total{};

@@ -1,0 +1,28 @@
+// A partial outage, in which only a share of the requests fails. It is found by counting requests and not seconds, so
+// that its length does not depend on the rate of the load.
+//
+//     requests   ....x..x......xx.....x...x.......x..x...........      ...xxxxxxxx......xxxxxxxx...x......
+//     episode        [---------------------------------]                  none: two complete outages and a stray error
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+namespace chamber {
+
+// The runs of one or two failures that an episode needs. Longer runs belong to it, but are outages by themselves.
+inline constexpr std::size_t kLeastShortRuns = 7;
+
+// Its members are positions among the requests, or counts of them.
+struct FailureEpisode {
+  std::size_t first = 0;  // failure
+  std::size_t last = 0;
+  std::size_t failed = 0;
+  std::size_t short_runs = 0;
+  std::size_t usual_gap = 0;  // the served requests between two runs, on average
+};
+
+// The stretches in which failures keep coming at a steady rate that is clearly above `tolerated`, in no order.
+[[nodiscard]] std::vector<FailureEpisode> failure_episodes(const std::vector<bool>& has_failed, double tolerated);
+
+}  // namespace chamber
