@@ -269,7 +269,11 @@ StarvationWatch::StarvationWatch(Recorder& recorder, const StarvationWatchOption
               [this](Instant at, std::string_view detail) {
                 recorder_.event(EventKind::kNote, kSharedProcessors, detail, at);
               }),
-      thread_([this, count = options.servers_are_ours] { watch(count); }) {}
+      steal_(static_cast<double>(sysconf(_SC_NPROCESSORS_ONLN)),
+             [this](Instant at, std::string_view detail) {
+               recorder_.event(EventKind::kNote, fmt::format("{}{}", kStarved, kStarvedMachine), detail, at);
+             }),
+      thread_([this, options] { watch(options); }) {}
 
 StarvationWatch::~StarvationWatch() {
   stop();
@@ -280,10 +284,11 @@ Duration StarvationWatch::stop() {
   if (thread_.joinable()) thread_.join();
   meter_.finish();
   shares_.finish();
+  steal_.finish();
   return meter_.latest();
 }
 
-void StarvationWatch::watch(bool count) {
+void StarvationWatch::watch(const StarvationWatchOptions& options) {
   Pacer::sharpen();
   const auto first = machine_time();
   const ReadyThreads threads;
@@ -294,11 +299,12 @@ void StarvationWatch::watch(bool count) {
   std::optional<CpuAccounts> counted;
   Instant counted_at;
   while (true) {
-    if (count && now() >= next_look) {
+    if (options.servers_are_here && now() >= next_look) {
       next_look = now() + kLookEvery;
       const auto machine = machine_time();
       const Instant at = now();
-      if (machine && schedule.due(at, *machine)) {
+      if (machine) steal_.looked(at, machine->steal);
+      if (machine && options.servers_are_ours && schedule.due(at, *machine)) {
         CpuAccounts accounts = reader.read(*machine);
         meter_.counted(at, accounts);
         const double busy = counted ? busy_threads_per_cpu(*counted, accounts, at - counted_at) : 0;

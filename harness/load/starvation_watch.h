@@ -1,7 +1,7 @@
 // Watches whether the machine gives the harness and its cell their CPU time, and records each stretch in which it did
 // not. How a stretch stands in the history, and what it means for a verdict: harness/check/noise/starvation.h.
 //
-// Two measurements:
+// Steal time has its own meter (steal_meter.h). There are two other measurements:
 // - A thread that sleeps as those of the load do is woken every 10 ms. When it wakes 50 ms late or more, the harness
 //   itself could not have started or stamped an operation in time.
 // - The kernel's accounts, read once a second while hardly any CPU is idle: when that was so, programs outside the cell
@@ -24,6 +24,7 @@
 #include "harness/history/recorder.h"
 #include "harness/load/pacer.h"
 #include "harness/load/share_meter.h"
+#include "harness/load/steal_meter.h"
 
 namespace chamber::load {
 
@@ -133,8 +134,10 @@ class StarvationMeter {
 
 struct StarvationWatchOptions {
   // False where the servers are no processes that we can see (another machine, containers): then what they use can't
-  // be told from what others use, and only the harness's own lateness counts.
+  // be told from what others use, and only steal time and the harness's own lateness count.
   bool servers_are_ours = true;
+  // False for a platform that runs elsewhere, which this machine's steal time does not slow down.
+  bool servers_are_here = true;
 };
 
 class StarvationWatch {
@@ -148,12 +151,13 @@ class StarvationWatch {
   Duration stop();
 
  private:
-  void watch(bool count);
+  void watch(const StarvationWatchOptions& options);
 
   Recorder& recorder_;
   Pacer pacer_;
   StarvationMeter meter_;
   ShareMeter shares_;
+  StealMeter steal_;
   std::thread thread_;
 };
 
