@@ -2,13 +2,16 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <exception>
 #include <optional>
 #include <utility>
 
+#include "harness/check/baseline/early_outage.h"
 #include "harness/check/noise/free_clients.h"
 #include "harness/check/noise/injected_delay.h"
 #include "harness/check/noise/no_server.h"
+#include "harness/check/noise/prompt_answers.h"
 #include "harness/check/noise/prompt_errors.h"
 #include "harness/check/noise/shared_processors.h"
 #include "harness/check/noise/starvation.h"
@@ -55,13 +58,14 @@ void doubt(CheckResult& result) {
 // Judges what failed again without what the harness, or the machine, did to it.
 class Excuses {
  public:
-  explicit Excuses(const History& history)
+  Excuses(const History& history, const std::vector<Window>& early)
       : history_(history),
         starved_(starved_windows(history)),
         stalls_(starved_windows(history, "harness")),
         shared_(shared_processors(history)),
         crowded_(crowded_time(history)),
-        no_server_(history) {}
+        no_server_(history),
+        overloads_(outages_of_overload(early, starved_, crowded_)) {}
 
   void consider(const Check& check, CheckResult& result) {
     if (!check.judges_time || result.judgement != Judgement::kFail) return;
@@ -82,7 +86,10 @@ class Excuses {
     }
     if (machine_explains(check, result, crowded_, {}, kCrowd)) {
       result.summary += "; but the cause may be the machine, which has too few CPUs for this stack";
+      return;
     }
+    if (overload_explains(check, result))
+      result.summary += "; but the cause may be the machine, whose lack of CPU began an outage before the first fault";
   }
 
   [[nodiscard]] CheckResult facts() const {
@@ -111,14 +118,37 @@ class Excuses {
   static constexpr std::string_view kProcessors = "with a CPU for each runnable thread";
   static constexpr std::string_view kCrowd = "without the time in which a server had less than a quarter of a CPU";
   static constexpr std::string_view kMachine = "without the time in which the machine was starved of CPU";
+  static constexpr std::string_view kOverload = "without the outage that lack of CPU began before the first fault";
+
+  // Such an outage is the machine's as a whole, with the prompt errors and the elections that follow from it.
+  bool overload_explains(const Check& check, CheckResult& result) {
+    std::vector<Window> blamed = outages_of_subject(history_, overloads_, result);
+    if (!free_ || blamed.empty() || check.at_fixed_times) return false;
+    blamed = cut_out(std::move(blamed), prompt_answer_periods(history_, result.subject()));
+    blamed.append_range(blamable(check, result, starved_, stalls_).blamed);
+    blamed = merged_windows(std::move(blamed));
+    return can_explain(blamed, check, result) &&
+           excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time), kOverload);
+  }
+
+  struct Blamable {
+    std::vector<Window> suspect;  // the servers' answers do not speak against lack of CPU
+    std::vector<Window> blamed;   // and there was a server, too
+  };
+  [[nodiscard]] Blamable blamable(const Check& check, const CheckResult& result, std::vector<Window> stretches,
+                                  const std::vector<Window>& stalls) const {
+    if (!check.judges_latency) {
+      stretches = cut_out(std::move(stretches), cut_out(prompt_answer_periods(history_, result.subject()), stalls));
+      if (check.error_of_time.empty())
+        stretches = cut_out(std::move(stretches), prompt_error_periods(history_, result.subject()));
+    }
+    return {stretches, no_server_.blamable(stretches, check.name, stalls)};
+  }
 
   bool machine_explains(const Check& check, CheckResult& result, const std::vector<Window>& stretches,
                         const std::vector<Window>& stalls, std::string_view without) {
     if (!free_ || !can_explain(stretches, check, result) || check.at_fixed_times) return false;
-    const bool counts_errors = !check.judges_latency && check.error_of_time.empty();
-    const std::vector<Window> suspect =
-        counts_errors ? cut_out(stretches, prompt_error_periods(history_, result.subject())) : stretches;
-    const std::vector<Window> blamed = no_server_.blamable(suspect, check.name, stalls);
+    const auto [suspect, blamed] = blamable(check, result, stretches, stalls);
     return excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time, suspect), without);
   }
 
@@ -167,6 +197,7 @@ class Excuses {
   const std::vector<SlowStretch> shared_;
   const std::vector<Window> crowded_;
   const NoServer no_server_;
+  const std::vector<Window> overloads_;
   std::optional<FreeClients> free_;  // once a check of time has failed
   std::vector<std::string> excused_;
   bool lacked_cpu_ = false;
@@ -185,12 +216,15 @@ Verdict run_checks(const History& history, std::span<const Check> checks) {
   // Checks of data need to see a conflict as what it was.
   const std::optional<History> stuck = with_stuck_conflicts_failed(history);
   const History& of_service = stuck ? *stuck : history;
-  Excuses excuses(of_service);
+  const bool judges_time = std::ranges::any_of(checks, &Check::judges_time);
+  const std::vector<Window> early = judges_time ? early_outages(of_service) : std::vector<Window>();
+  Excuses excuses(of_service, early);
   for (const Check& check : checks) {
     if (check.applies && !check.applies(history)) continue;
     results.push_back(run_one(check.judges_time ? of_service : history, check));
     const std::string reason = check.not_enforced.empty() ? results.back().not_enforced : check.not_enforced;
     if (!reason.empty()) set_aside(reason, results.back());
+    if (check.judges_time) doubt_if_failing_before(history, early, results.back());
     excuses.consider(check, results.back());
     if (!steady) doubt(results.back());
   }

@@ -15,6 +15,7 @@ struct Check {
   std::function<CheckResult(const History&)> run;
   // It holds the system to a time: a latency, the length of an outage. A fail that comes only from too few clients
   // (free_clients.h), or from time in which the machine was starved of CPU (starvation.h), is then inconclusive.
+  // So is a pass of a platform that was failing when the first fault started (early_outage.h).
   bool judges_time = false;
   // Then: of what was not served only operations with this class of error can have come from that; empty: with any.
   std::string error_of_time = {};

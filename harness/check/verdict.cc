@@ -82,7 +82,9 @@ doc::Shape<Undecided> undecided_shape() {
                                              {"machine_busy", Undecided::kMachineBusy, ""},
                                              {"too_few_clients", Undecided::kTooFewClients, ""},
                                              {"fault_not_proven", Undecided::kFaultNotProven, ""},
-                                             {"too_short", Undecided::kTooShort, ""}});
+                                             {"too_short", Undecided::kTooShort, ""},
+                                             {"ended_by_undo", Undecided::kEndedByUndo, ""},
+                                             {"failing_before_fault", Undecided::kFailingBefore, ""}});
 }
 
 // Version 0.7.0 wrote only "would_fail".

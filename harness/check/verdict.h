@@ -64,7 +64,16 @@ struct Violation {
 };
 
 // Why a check is inconclusive.
-enum class Undecided : std::uint8_t { kOther, kClockJumped, kMachineBusy, kTooFewClients, kFaultNotProven, kTooShort };
+enum class Undecided : std::uint8_t {
+  kOther,
+  kClockJumped,
+  kMachineBusy,
+  kTooFewClients,
+  kFaultNotProven,
+  kTooShort,
+  kEndedByUndo,    // the outage lasted until chamber brought the leader back
+  kFailingBefore,  // an outage was going on when the first fault started
+};
 
 inline constexpr std::size_t kMostEvidence = 20;  // lines, of most checks
 

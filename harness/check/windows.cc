@@ -67,6 +67,19 @@ std::optional<Instant> load_start(const History& history, std::string_view workl
   return std::nullopt;
 }
 
+std::vector<Window> merged_windows(std::vector<Window> windows) {
+  std::ranges::stable_sort(windows, {}, &Window::from);
+  std::vector<Window> merged;
+  for (Window& window : windows) {
+    if (merged.empty() || window.from > merged.back().to) {
+      merged.push_back(std::move(window));
+    } else {
+      merged.back().to = std::max(merged.back().to, window.to);
+    }
+  }
+  return merged;
+}
+
 std::string fault_note(std::size_t index, const std::string& kind, const std::vector<std::string>& nodes) {
   return fmt::format("{} {} {}", index, kind, fmt::join(nodes, ", "));
 }

@@ -23,6 +23,9 @@ struct Window {
   [[nodiscard]] bool overlaps(Instant start, Instant end) const { return start <= to && end >= from; }
 };
 
+// Their union, in order.
+[[nodiscard]] std::vector<Window> merged_windows(std::vector<Window> windows);
+
 // The detail of kFaultNote, which stands just before each event of a fault, with the same time. Two faults can have the
 // same subject, so it says which one it is.
 [[nodiscard]] std::string fault_note(std::size_t index, const std::string& kind, const std::vector<std::string>& nodes);

@@ -24,7 +24,7 @@
 #include "reports/run/render.h"
 #include "reports/run/report.h"
 #include "scenarios/runner/checks_of.h"
-#include "scenarios/runner/saved_budgets.h"
+#include "scenarios/words/saved_budgets.h"
 
 namespace chamber {
 namespace {

@@ -19,7 +19,7 @@
 #include "reports/run/test_runs.h"
 #include "scenarios/runner/chaos_plan.h"
 #include "scenarios/runner/checks_of.h"
-#include "scenarios/runner/saved_budgets.h"
+#include "scenarios/words/saved_budgets.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {

@@ -14,6 +14,7 @@
 #include "harness/check/safety/no_lost_acks.h"
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/service/outage.h"
+#include "harness/check/testing/made_up_load.h"
 #include "harness/history/interventions.h"
 #include "matrix/run/outcome.h"
 #include "reports/run/failure_time.h"
@@ -78,14 +79,25 @@ TEST(Answer, SaysThatAFaultHitOnlyOneProgram) {
 TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
   Report report = judged_report(test_slow_history(), {});
   report.plan.failover_s["postgres"] = 52;
-  report.plan.faults[0] = {"", "", "", "kill", 10};
-  FaultSpan& fault = report.timeline.faults.emplace_back();
-  std::tie(fault.kind, fault.start_s, fault.end_s, fault.proved) = std::tuple("kill", 2, 12, true);
-  fault.nodes = {"postgres-0"};
-  report.timeline.roles = {{.role = "postgres.primary", .holder = "postgres-0", .start_s = 0, .end_s = 30}};
+  using std::chrono::seconds;
+  report.lost_leaders = {{"postgres.primary", "postgres-0", Instant(seconds(2)), Instant(seconds(12)), seconds(45)}};
+  report.timeline.roles = {{.role = "postgres.primary", .holder = "postgres-0", .start_s = 0, .end_s = 1},
+                           {.role = "postgres.primary", .holder = "", .start_s = 1, .end_s = 30}};
   EXPECT_THAT(answer_line(report, "No failover"), AllOf(HasSubstr("`for` of 52s"), HasSubstr("`stretch: true`")));
+  report.lost_leaders.front().budget = seconds(8);
+  EXPECT_EQ(
+      answer_line(report, "No failover"),
+      "postgres-0 was away for 10 s, and no other node became postgres.primary. A failover should take at most 8 s.");
   report.timeline.roles.push_back({.role = "postgres.primary", .holder = "postgres-1", .start_s = 8, .end_s = 30});
   EXPECT_EQ(answer_line(report, "No failover"), "");
+}
+
+TEST(Answer, CountsTheRequestsThatFailedWithoutAnOutage) {
+  const auto is_stray = [](const Operation& one) { return one.process % 100 == 50; };
+  Report report = judged_report(MadeUpLoad(20).refuse(0, 40, is_stray).history, {});
+  report.verdict.overall = Judgement::kPass;
+  EXPECT_EQ(answer_of(report).headline, "Every check passed. Clients saw no outage, but 8 requests failed.");
+  EXPECT_EQ(answer_line(report, "Downtime"), "w had no outage, but 8 requests failed.");
 }
 
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.

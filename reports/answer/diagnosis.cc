@@ -182,6 +182,9 @@ RunDiagnosis diagnose_cpu_shortage(const Report& report) {
     }
     case CpuShortage::kOtherPrograms:
       return {"Other programs took CPU that the cell needed.", users, "Stop other work, and run again.", again};
+    case CpuShortage::kHypervisor:
+      return {"The hypervisor took CPU that the cell needed.", users,
+              "Run again, or use a machine with CPUs of its own.", again};
     case CpuShortage::kKubernetes:
       return {"Kubernetes took CPU that the servers needed.", users, "Use a machine with more CPUs, or --on local."};
     case CpuShortage::kFaults:
@@ -230,6 +233,16 @@ RunDiagnosis diagnose_doubt(const Report& report, const Conclusion& conclusion) 
     return diagnose_overload(report, "The load had too few clients", "Raise the load's `clients`, or lower its rate.");
   }
   if (undecided_check(verdict, Undecided::kFaultNotProven) != nullptr) return diagnose_unproven_fault(report);
+  if (const CheckResult* const check = undecided_check(verdict, Undecided::kFailingBefore)) {
+    return {as_sentence("The run cannot show the effect of its faults, because " + check->summary), "",
+            "Find out why requests fail without a fault. If the servers only need to warm up, start the fault later."};
+  }
+  if (const CheckResult* const check = undecided_check(verdict, Undecided::kEndedByUndo)) {
+    return {as_sentence(fmt::format("The platform did not end the outage of {} by itself: {}", check->subject(),
+                                    check->summary)),
+            "",
+            "Read the other nodes' logs from the time of the fault. If the role is meant to stay, add `roles_kept`."};
+  }
   if (const CheckResult* const check = undecided_check(verdict, Undecided::kTooShort)) {
     return {as_sentence(fmt::format("The run was too short to decide \"{}\": {}", check->check, check->summary)), "",
             "Run for longer. If the service does not work then either, treat that as a failure.",
@@ -276,7 +289,12 @@ RunDiagnosis diagnose_pass(const Report& report) {
   RunDiagnosis diagnosis{"Every check passed."};
   if (workload == nullptr || workload->ok == 0) return diagnosis;
   const OutageSpan* const longest = longest_outage(*workload);
-  if (longest == nullptr) return {"Every check passed, and clients saw no outage."};
+  if (longest == nullptr) {
+    std::uint64_t failed = 0;
+    for (const WorkloadTimeline& one : report.timeline.workloads) failed += unserved_requests(one);
+    if (failed == 0) return {"Every check passed, and clients saw no outage."};
+    return {fmt::format("Every check passed. Clients saw no outage, but {} failed.", plural(failed, "request"))};
+  }
   if (const std::string because = workload->at_least_because(); !because.empty()) {
     return {fmt::format("Every check passed. The longest outage was at least {}: {}.",
                         seconds_text(longest->length_s()), because)};

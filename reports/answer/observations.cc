@@ -177,6 +177,12 @@ std::string test_sentences(const Report& report) {
   return text;
 }
 
+std::uint64_t unserved_requests(const WorkloadTimeline& workload) {
+  std::uint64_t count = 0;
+  for (const ErrorCount& error : workload.errors) count += is_served(error.outcome, error.error) ? 0 : error.count;
+  return count;
+}
+
 std::string downtime_sentences(const Report& report, const std::string& told) {
   const WorkloadTimeline* const leading = leading_workload(report);
   std::string text;
@@ -186,6 +192,8 @@ std::string downtime_sentences(const Report& report, const std::string& told) {
     if (const OutageSpan* const longest = longest_outage(workload)) {
       add_sentence(&workload == leading ? text : others,
                    outage_sentence(workload, *longest, &workload == leading, told));
+    } else if (const std::uint64_t failed = unserved_requests(workload); failed > 0 && workload.ok > 0) {
+      add_sentence(others, fmt::format("{} had no outage, but {} failed.", workload.name, plural(failed, "request")));
     } else if (workload.ok > 0) {
       up.push_back(workload.name);
     }

@@ -9,6 +9,8 @@ namespace chamber {
 
 // The load, the faults and the failovers.
 [[nodiscard]] std::string test_sentences(const Report& report);
+// Those that failed or got no answer. A conflict is an answer.
+[[nodiscard]] std::uint64_t unserved_requests(const WorkloadTimeline& workload);
 // It does not repeat a length that is in `told`.
 [[nodiscard]] std::string downtime_sentences(const Report& report, const std::string& told);
 // Only what checks have verified: "No data was lost in vault.register."

@@ -86,7 +86,9 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
       span.only_slow = outage.was_only_slow() && span.succeeded == span.requests;
       span.only = outage.kind.value_or("");
       if (outage.is_partial) measure_partial(judged, workload.name, outage, span);
-      span.at_least_because = shortening_help(history, workload.name, outage);
+      span.at_least_because =
+          language::ended_by_undo(report.lost_leaders, report.plan.failover_rules, workload.name, outage);
+      if (span.at_least_because.empty()) span.at_least_because = shortening_help(history, workload.name, outage);
       span.parts = splitter->split(workload.name, span.start_s, span.end_s);
     }
   }
@@ -94,8 +96,8 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
 
 bool observed_lower_bound(const Timeline& timeline, const CheckResult& check) {
   const auto workload = std::ranges::find(timeline.workloads, check.subject(), &WorkloadTimeline::name);
-  return (check.is("outage") || check.is("recovery")) && workload != timeline.workloads.end() &&
-         !workload->at_least_because().empty();
+  return (check.is("outage") || check.is("recovery") || check.is("served_again")) &&
+         workload != timeline.workloads.end() && !workload->at_least_because().empty();
 }
 
 std::optional<double> outage_limit_s(const Verdict& verdict, const std::string& workload) {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <span>
 
+#include "harness/check/noise/starvation.h"
 #include "harness/check/resources/resource_use.h"
 
 namespace chamber {
@@ -170,6 +171,12 @@ CpuShortage shortage_of(ResourceSamples busiest, ResourceSamples calm, const std
   return is_in_fault ? CpuShortage::kFaults : CpuShortage::kBursts;
 }
 
+bool was_much_stolen(const History& history) {
+  Duration stolen{};
+  for (const Window& stretch : starved_windows(history, kStarvedMachine)) stolen += stretch.to - stretch.from;
+  return 10 * stolen > history.complete_until - history.origin;
+}
+
 }  // namespace
 
 ResourceReport resource_report(const History& history) {
@@ -192,7 +199,7 @@ ResourceReport resource_report(const History& history) {
   }
   for (const auto& [size, sentence] : findings) report.findings.push_back(sentence);
   const ResourceSamples busiest = busiest_samples(samples);
-  report.shortage = shortage_of(busiest, calm, faults);
+  report.shortage = was_much_stolen(history) ? CpuShortage::kHypervisor : shortage_of(busiest, calm, faults);
   double shares = 0;
   for (const ResourceSample& sample : samples) shares += busy_share_of(sample);
   const auto percent = [&](double count) { return 100 * count / static_cast<double>(samples.size()); };

@@ -16,6 +16,7 @@ namespace chamber {
 enum class CpuShortage : std::uint8_t {
   kUnknown,        // the run has no samples
   kOtherPrograms,  // they took a fifth of the machine
+  kHypervisor,     // it did so, for a tenth of the run or more
   kKubernetes,     // the load alone would have left room
   kLoad,           // it kept the machine busy without a fault
   kFaults,         // the machine was busy mostly during faults

@@ -4,6 +4,7 @@
 #include "scenarios/language/invariant.h"
 #include "scenarios/language/times/stretch.h"
 #include "scenarios/language/tuning/tuning.h"
+#include "scenarios/words/saved_budgets.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -16,8 +17,9 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
   for (const language::FaultEntry& fault : plan.faults) {
     values.faults.try_emplace(values.faults.size(), fault.as ? **fault.as : "",
                               language::text_of(fault.parameters, "command"),
-                              language::text_of(fault.parameters, "undo"), *fault.kind, seconds(fault.longest()));
+                              language::text_of(fault.parameters, "undo"), *fault.kind);
   }
+  values.failover_rules = language::failover_rules(plan, CHAMBER_TRY(load_budgets(file.parent_path(), {})));
   values.tuning_note = language::tuning_note(plan.stack);
   values.is_stretched = plan.stretch && plan.stretch->factor > 1;
   values.stretch_note = language::stretch_note(plan);

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/words/lost_leaders.h"
+
 namespace chamber {
 
 struct PlanValues {
@@ -23,6 +25,7 @@ struct PlanValues {
 
   std::map<std::string, double> failover_s = {};  // by component, with the stack's settings
   bool is_stretched = false;
+  language::FailoverRules failover_rules = {};
 
   std::string tuning_note = {};
 
@@ -32,7 +35,6 @@ struct PlanValues {
     std::string command;
     std::string undo;
     std::string kind = {};
-    double length_s = 0;  // its `for`
   };
   std::map<std::size_t, Fault> faults = {};  // by the index that the history has
 

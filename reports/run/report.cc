@@ -95,6 +95,7 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   }
   report.resources = resource_report(history);
   report.errors = error_examples(history);
+  report.lost_leaders = language::lost_leaders(history, report.plan.failover_rules);
   add_outage_spans(history, folder, report);
   report.requests = failed_requests(history, report);
   report.server_state = server_state(history, report.requests);

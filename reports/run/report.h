@@ -40,6 +40,7 @@ struct Report {
   std::vector<std::string> remarks = {};  // see kRemarkNote
   std::vector<RequestGroup> requests = {};
   std::string server_state = {};
+  std::vector<language::LostLeader> lost_leaders = {};
 };
 
 // Names inside a run folder.

@@ -40,10 +40,10 @@
 #include "scenarios/runner/nodes/final_examination.h"
 #include "scenarios/runner/resources/resource_watch.h"
 #include "scenarios/runner/role_watch.h"
-#include "scenarios/runner/saved_budgets.h"
 #include "scenarios/runner/secret_watch.h"
 #include "scenarios/runner/state_watch.h"
 #include "scenarios/runner/steps/command_rounds.h"
+#include "scenarios/words/saved_budgets.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -203,7 +203,8 @@ class Run {
     const Duration in_receivers_before = cpu_in_receivers();
     FootprintWatch footprint;
     // Elsewhere the servers are no processes that this one sees.
-    load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr});
+    load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr,
+                                                  .servers_are_here = request_.guard == nullptr});
     std::jthread resources;  // the processes of somebody else's platform cannot be seen
     if (request_.guard == nullptr)
       resources = watch_resources(request_.platform.substrate(), *recorder_, *plan_.duration);

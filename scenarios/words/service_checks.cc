@@ -19,6 +19,7 @@
 #include "harness/load/schedule.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/words/check_word.h"
+#include "scenarios/words/lost_leaders.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -43,12 +44,13 @@ Checks outage(const CheckRequest& request) {
     options.total = limit.at_most * outages;
     options.total_source = fmt::format("{} times at_most", outages);
   }
-  return std::vector<Check>{
-      {.name = name_of_outage(options),
-       .run = [options](const History& history) { return check_outage(history, options); },
-       .judges_time = true,
-       // A stall can join the outages before and after it.
-       .added_by_stall = options.sustained_for > kSustainedFor ? 2 * options.sustained_for : Duration::zero()}};
+  const Check check{
+      .name = name_of_outage(options),
+      .run = [options](const History& history) { return check_outage(history, options); },
+      .judges_time = true,
+      // A stall can join the outages before and after it.
+      .added_by_stall = options.sustained_for > kSustainedFor ? 2 * options.sustained_for : Duration::zero()};
+  return std::vector{unless_ended_by_undo(check, request, options)};
 }
 
 Checks served_again(const CheckRequest& request) {
@@ -56,8 +58,9 @@ Checks served_again(const CheckRequest& request) {
   ServedAgainOptions options{.outage = {.workload = request.subject()}, .within = limit.at_most};
   if (limit.source) options.source = *limit.source;
   options.one_key_within = CHAMBER_TRY(request.entry.parameters.maybe<Duration>("one_key_within"));
-  return std::vector<Check>{
-      {request.name(), [options](const History& history) { return check_served_again(history, options); }, true}};
+  const Check check{request.name(), [options](const History& history) { return check_served_again(history, options); },
+                    true};
+  return std::vector{unless_ended_by_undo(check, request, options.outage)};
 }
 
 std::string why_no_period_is_quiet(const CheckUse& use) {
@@ -150,8 +153,9 @@ Checks recovery(const CheckRequest& request) {
                           .share = CHAMBER_TRY(request.entry.parameters.get<document::Percentage>("share")).fraction(),
                           .at_most = limit.at_most};
   if (limit.source) options.source = *limit.source;
-  return std::vector<Check>{
-      {request.name(), [options](const History& history) { return check_recovery(history, options); }, true}};
+  const Check check{request.name(), [options](const History& history) { return check_recovery(history, options); },
+                    true};
+  return std::vector{unless_ended_by_undo(check, request, {.workload = options.workload})};
 }
 
 Checks capacity(const CheckRequest& request) {
@@ -300,7 +304,8 @@ std::vector<ParameterSpec> outage_parameters() {
           {.name = "sustained_for",
            .type = ParameterType::kDuration,
            .doc = "The time without a failure that ends an outage, from 500ms (the default) to 10s. Shorter gaps "
-                  "between failures count as downtime. Raise it to catch a partial outage, such as one locked row.",
+                  "between failures count as downtime. Raise it to catch failures of under 5 % of the requests, such "
+                  "as one locked row.",
            .bounds = between(kSustainedFor, std::chrono::seconds(10))},
           what_parameter()};
 }

@@ -76,6 +76,19 @@ std::vector<Window> starved_windows(const History& history, std::string_view who
   return merged;
 }
 
+std::vector<Window> outages_of_overload(std::vector<Window> outages, const std::vector<Window>& starved,
+                                        const std::vector<Window>& crowded) {
+  std::vector<Window> lack = starved;
+  lack.append_range(crowded);
+  lack = merged_windows(std::move(lack));
+  std::erase_if(outages, [&](const Window& outage) {
+    // Its first request was due before it met the lack, which is itself measured by the second.
+    return outage.to == kNever || !explains(lack, outage.from, outage.from + kRecoveryMargin) ||
+           !explains(lack, outage.from, outage.to);
+  });
+  return outages;
+}
+
 History without_starved_time(const History& history, const std::vector<Window>& starved, std::string_view error,
                              const std::vector<Window>& whole) {
   std::vector<SlowStretch> still;

@@ -16,14 +16,21 @@
 namespace chamber {
 
 // How a stretch stands in a history: two notes with the same subject, this and who was starved ("starved harness",
-// "starved cell"); the first's detail is kStarvedBegins, the second's what was measured.
+// "starved cell", "starved machine"); the first's detail is kStarvedBegins, the second's what was measured.
 inline constexpr std::string_view kStarved = "starved ";
 inline constexpr std::string_view kStarvedBegins = "begins";
-// The subject of a note whose detail is the hypervisor's share of the run's CPU time: "25 %". It changes no verdict.
+// The one that is starved while a hypervisor takes its CPUs.
+inline constexpr std::string_view kStarvedMachine = "machine";
+// The subject of a note whose detail is the hypervisor's share of the whole run's CPU time: "25 %". It is only
+// reported.
 inline constexpr std::string_view kCpuSteal = "CPU steal";
 
-// In order, not overlapping; `what` says what was measured. `who` selects "harness" or "cell".
+// In order, not overlapping; `what` says what was measured. `who` selects "harness", "cell" or "machine".
 [[nodiscard]] std::vector<Window> starved_windows(const History& history, std::string_view who = {});
+
+// Those of the `outages` that ended, that began with a lack of CPU, and that had it for half of their time or more.
+[[nodiscard]] std::vector<Window> outages_of_overload(std::vector<Window> outages, const std::vector<Window>& starved,
+                                                      const std::vector<Window>& crowded);
 
 // The history by that clock: every moment is earlier by the starved time before it. Left out are operations that were
 // not served and of whose time at least half was starved. Of these with `error` only those that have this class of

@@ -289,7 +289,7 @@ TEST(Starvation, AServerThatUsesUpTheCpusIsNotExcusedByIt) {
   EXPECT_TRUE(shared_processors(builder.history()).empty());
 }
 
-TEST(CpuSteal, IsNamedAndExcusesNothing) {
+TEST(CpuSteal, ItsTotalIsNamedAndExcusesNothing) {
   for (const bool is_starved : {false, true}) {
     HistoryBuilder builder = steady_beside(2000, 6000, 900);
     if (is_starved) starve(builder, 8000, 8100);

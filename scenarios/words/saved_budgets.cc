@@ -1,4 +1,4 @@
-#include "scenarios/runner/saved_budgets.h"
+#include "scenarios/words/saved_budgets.h"
 
 #include <nlohmann/json.hpp>
 #include <regex>

@@ -1,0 +1,156 @@
+#include "scenarios/words/lost_leaders.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/cell/target_list.h"
+#include "harness/check/exemptions.h"
+#include "scenarios/language/invariant.h"
+#include "scenarios/words/words.h"
+
+namespace chamber::language {
+namespace {
+
+bool removes_whole_node(const FaultEntry& fault) {
+  const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
+  if (spec == nullptr || !fault.length || spec->effects.replaces_pod) return false;
+  const auto has = [&](const char* parameter) { return fault.parameters.find(parameter) != nullptr; };
+  const std::string direction = text_of(fault.parameters, "direction");
+  return (spec->effects.ends_processes || spec->effects.freezes || spec->effects.silences) && !has("program") &&
+         !has("to") && !has("port") && (direction.empty() || direction == "both");
+}
+
+std::set<std::string> with_its_needs(const std::string& component) {
+  std::set<std::string> needed{component};
+  if (const ComponentSpec* const spec = standard_vocabulary().component(component)) needed.insert_range(spec->needs);
+  return needed;
+}
+
+// By component: the nodes that a fault or a step took out of service at some time between these two.
+std::map<std::string, std::set<std::string>> nodes_taken_out(const std::vector<FaultRecord>& faults, Instant from,
+                                                             Instant to) {
+  std::map<std::string, std::set<std::string>> out;
+  for (const FaultRecord& fault : faults) {
+    if (fault.from >= to || fault.to <= from) continue;
+    const FaultSpec* const spec = standard_vocabulary().fault(fault.kind);
+    const bool stops = spec != nullptr && (spec->stops_service || spec->effects.ends_processes);
+    for (const std::string& node : stops ? fault.nodes : fault.stopped) out[component_named_by(node)].insert(node);
+    if (fault.kind == kStopApi) out[kKubernetesApi];
+  }
+  return out;
+}
+
+bool lacks_a_component(const FailoverRules& rules, const std::string& subject, const LostLeader& lost) {
+  const auto needs = rules.needs.find(subject);
+  return needs != rules.needs.end() &&
+         std::ranges::any_of(needs->second, [&](const std::string& one) { return lost.also_down.contains(one); });
+}
+
+void find_holders(const History& history, LostLeader& lost) {
+  for (const Event& event : history.events) {
+    if (event.at > lost.undo || !lost.successor.empty()) break;
+    if (event.kind != EventKind::kRoleChange || event.subject != lost.role) continue;
+    if (event.at <= lost.from) {
+      lost.node = event.detail;
+    } else if (event.detail != lost.node) {
+      lost.successor = event.detail;
+    }
+  }
+}
+
+}  // namespace
+
+FailoverRules failover_rules(const Plan& plan, const NamedBudgets& budgets) {
+  const Vocabulary& vocabulary = standard_vocabulary();
+  FailoverRules rules;
+  for (const TargetSpec& role : vocabulary.targets) {
+    const auto budget = budgets.find(role.failover_budget);
+    const auto keeps_it = [&](const CheckEntry& check) {
+      return check.kind == "roles_kept" && *check.subject == role.name;
+    };
+    if (budget == budgets.end() || plan.stack.nodes(role.component) < 2 || std::ranges::any_of(plan.checks, keeps_it))
+      continue;
+    rules.budgets[role.name] =
+        std::chrono::duration_cast<Duration>(std::chrono::duration<double>(budget->second.value));
+    rules.needs[role.name] = with_its_needs(role.component);
+    rules.needs[role.name].insert(kKubernetesApi);
+  }
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+    if (removes_whole_node(plan.faults[i])) rules.removing_faults.insert(i);
+  }
+  for (const ResolvedComponent& component : plan.stack.components) {
+    const ComponentSpec* const spec = vocabulary.component(component.name);
+    if (spec != nullptr && spec->tolerates) rules.tolerated[component.name] = spec->tolerates(*component.nodes);
+  }
+  for (const LoadEntry& load : plan.load) {
+    const WorkloadSpec* const spec = vocabulary.workload(*load.workload);
+    if (spec == nullptr) continue;
+    rules.needs[*load.name()] = with_its_needs(spec->component);
+    rules.needs[*load.name()].insert(spec->through);
+  }
+  return rules;
+}
+
+std::vector<LostLeader> lost_leaders(const History& history, const FailoverRules& rules) {
+  const std::vector<FaultRecord> faults = disturbing_records(history);
+  std::vector<LostLeader> all;
+  for (const FaultRecord& fault : faults) {
+    if (!fault.index || !rules.removing_faults.contains(*fault.index) || fault.proof == nullptr ||
+        fault.undo == nullptr)
+      continue;
+    for (const auto& [role, budget] : rules.budgets) {
+      LostLeader lost{role, "", fault.from, fault.undo->at, budget};
+      find_holders(history, lost);
+      if (!std::ranges::contains(fault.nodes, lost.node)) continue;
+      for (const auto& [component, nodes] : nodes_taken_out(faults, lost.from, lost.undo)) {
+        const auto tolerated = rules.tolerated.find(component);
+        const bool is_down = nodes.contains(lost.node)
+                                 ? nodes.size() > 1
+                                 : tolerated == rules.tolerated.end() || std::ssize(nodes) > tolerated->second;
+        if (is_down) lost.also_down.insert(component);
+      }
+      if (!lacks_a_component(rules, role, lost)) all.push_back(std::move(lost));
+    }
+  }
+  return all;
+}
+
+std::string ended_by_undo(const std::vector<LostLeader>& lost, const FailoverRules& rules, const std::string& workload,
+                          const Outage& outage) {
+  for (const LostLeader& one : lost) {
+    // The undo itself can cause an outage, and that begins with the requests that were on their way.
+    const bool began_with_fault = outage.from <= std::min(one.from + one.budget, one.undo - kRecoveryMargin);
+    if (!one.outlasted_budget() || !began_with_fault || outage.to < one.undo || lacks_a_component(rules, workload, one))
+      continue;
+    if (one.successor.empty())
+      return fmt::format("no other node took over from {} before chamber undid the fault", one.node);
+    return fmt::format("clients were not served before chamber undid the fault on {}, although {} took over", one.node,
+                       one.successor);
+  }
+  return "";
+}
+
+Check unless_ended_by_undo(Check check, const CheckRequest& request, const OutageOptions& options) {
+  check.run = [run = std::move(check.run), rules = failover_rules(request.plan, request.budgets),
+               options](const History& history) {
+    CheckResult result = run(history);
+    if (result.judgement != Judgement::kPass) return result;
+    const std::vector<LostLeader> lost = lost_leaders(history, rules);
+    if (std::ranges::none_of(lost, &LostLeader::outlasted_budget)) return result;
+    for (const Outage& outage : find_outages(history, options)) {
+      const std::string because = ended_by_undo(lost, rules, options.workload, outage);
+      if (because.empty()) continue;
+      result.judgement = Judgement::kInconclusive;
+      result.undecided = Undecided::kEndedByUndo;
+      result.evidence.insert(result.evidence.begin(), "with chamber's undo it would pass: " + result.summary);
+      result.summary = fmt::format("the outage was at least {}; {}", human(outage.length()), because);
+      break;
+    }
+    return result;
+  };
+  return check;
+}
+
+}  // namespace chamber::language

@@ -1,0 +1,97 @@
+#include "scenarios/words/lost_leaders.h"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "harness/check/testing/test_histories.h"
+#include "harness/history/notes.h"
+#include "scenarios/words/words.h"
+
+namespace chamber::language::lost_leaders_test {
+namespace {
+
+// postgres-0 is the primary, the failover budget is 10 s, and each fault lasts from 3 s to `undo_ms`.
+struct LeaderRun {
+  std::string faults = "{at: 3s, do: kill, target: postgres-0, for: 15s}";
+  std::vector<std::vector<std::string>> nodes = {{"postgres-0"}};  // of each fault
+  std::string checks = "{outage: postgres.append, at_most: 30s}";
+  int postgres_nodes = 3;
+  std::int64_t undo_ms = 18'000;
+  std::int64_t served_from_ms = 22'000;
+  std::string next_primary = "postgres-0";
+
+  [[nodiscard]] History history(const Plan& plan) const {
+    HistoryBuilder builder;
+    for (std::uint32_t at = 0; at < 40'000; at += 50) {
+      const bool is_down = at >= 3000 && at < served_from_ms;
+      builder.add("postgres.append", at, Function::kAppend, 0, at, at, at + 4, is_down ? Outcome::kFail : Outcome::kOk);
+    }
+    builder.event(0, EventKind::kRoleChange, "postgres.primary", "postgres-0");
+    builder.event(3500, EventKind::kRoleChange, "postgres.primary", "");
+    builder.event(next_primary == "postgres-0" ? served_from_ms : 9000, EventKind::kRoleChange, "postgres.primary",
+                  next_primary);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      for (const auto& [at, kind] : {std::pair(3000L, EventKind::kFaultStart),
+                                     {3010, EventKind::kFaultProved},
+                                     {undo_ms, EventKind::kFaultUndo},
+                                     {undo_ms + 4000, EventKind::kFaultEnd}}) {
+        builder.event(at, EventKind::kNote, std::string(kFaultNote), fault_note(i, *plan.faults[i].kind, nodes[i]));
+        builder.event(at, kind, fmt::format("fault {}", i));
+      }
+    }
+    return builder.history();
+  }
+
+  // Of the first check.
+  [[nodiscard]] CheckResult judged() const {
+    const auto plan = make_plan({.file = "scenarios/assess/postgres-restarts.yaml",
+                                 .overrides = {fmt::format("stack.postgres.nodes={}", postgres_nodes), "steps=null",
+                                               "faults=[" + faults + "]", "duration=40s", "checks=[" + checks + "]"}},
+                                standard_vocabulary());
+    if (!plan) throw std::runtime_error(plan.error().message());
+    const NamedBudgets budgets{{standard_vocabulary().target("postgres.primary")->failover_budget, {10, "s", ""}}};
+    const CheckEntry& entry = plan->checks.front();
+    const auto word = std::ranges::find(check_words(), entry.kind, [](const CheckWord& one) { return one.spec.name; });
+    return word->make({entry, *plan, budgets, {}}).value().front().run(history(*plan));
+  }
+};
+
+TEST(LostLeader, AnOutageThatTheUndoEndedMeetsNoLimit) {
+  for (const char* const kind : {"kill", "pause", "partition", "lose_power"}) {
+    const CheckResult result =
+        LeaderRun{.faults = fmt::format("{{at: 3s, do: {}, target: postgres-0, for: 15s}}", kind)}.judged();
+    EXPECT_EQ(result.judgement, Judgement::kInconclusive) << kind;
+    EXPECT_EQ(result.undecided, Undecided::kEndedByUndo);
+    EXPECT_THAT(result.summary, testing::HasSubstr("at least 19.00s; no other node took over"));
+  }
+  for (const char* const check :
+       {"{recovery: postgres.append, at_most: 10s, slower_than: 1s}", "{served_again: postgres.append, within: 10s}"})
+    EXPECT_EQ(LeaderRun{.checks = check}.judged().undecided, Undecided::kEndedByUndo) << check;
+  EXPECT_EQ(LeaderRun{.checks = "{outage: postgres.append, at_most: 5s}"}.judged().judgement, Judgement::kFail);
+}
+
+TEST(LostLeader, ASuccessorCountsOnlyIfClientsReachedIt) {
+  EXPECT_EQ((LeaderRun{.served_from_ms = 10'000, .next_primary = "postgres-1"}.judged().judgement), Judgement::kPass);
+  const CheckResult unreached = LeaderRun{.next_primary = "postgres-1"}.judged();
+  EXPECT_EQ(unreached.undecided, Undecided::kEndedByUndo);
+  EXPECT_THAT(unreached.summary, testing::HasSubstr("although postgres-1 took over"));
+}
+
+TEST(LostLeader, NoFailoverIsExpectedOfOtherFaults) {
+  const std::string kill = LeaderRun().faults;
+  const std::vector<LeaderRun> runs{
+      {.undo_ms = 12'000},
+      {.postgres_nodes = 1},
+      {.checks = "{outage: postgres.append, at_most: 30s}, {roles_kept: postgres.primary}"},
+      {.faults = "{at: 3s, do: kill, target: postgres-1, for: 15s}", .nodes = {{"postgres-1"}}},
+      {.faults = "{at: 3s, do: kill, target: postgres.all, for: 15s}",
+       .nodes = {{"postgres-0", "postgres-1", "postgres-2"}}},
+      {.faults = kill + ", {at: 3s, do: kill, target: dcs.all, for: 15s}",
+       .nodes = {{"postgres-0"}, {"dcs-0", "dcs-1", "dcs-2"}}},
+      {.faults = "{at: 3s, do: partition, target: postgres-0, to: postgres-1, for: 15s}"},
+      {.faults = "{at: 3s, do: pause, target: postgres-0, program: postgres, for: 15s}"}};
+  for (const LeaderRun& run : runs) EXPECT_EQ(run.judged().judgement, Judgement::kPass) << &run - runs.data();
+}
+
+}  // namespace
+}  // namespace chamber::language::lost_leaders_test
