@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(chamber VERSION 0.10.0 LANGUAGES C CXX)
+project(chamber VERSION 0.11.0 LANGUAGES C CXX)
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/ci/cmake")
 include(Chamber)

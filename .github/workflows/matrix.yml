@@ -40,7 +40,7 @@ jobs:
         uses: actions/checkout@v6
       # OWNER stands for where chamber is published.
       - &chamber
-        uses: OWNER/chamber/ci/action@v0.10.0
+        uses: OWNER/chamber/ci/action@v0.11.0
         with:
           matrix: ${{ inputs.matrix }}
       - id: plan

@@ -1,6 +1,6 @@
 # In a workflow, on a runner with Debian 12 or Ubuntu 24.04:
 #   - uses: actions/checkout@v6
-#   - uses: OWNER/chamber/ci/action@v0.10.0
+#   - uses: OWNER/chamber/ci/action@v0.11.0
 #   - run: chamber run ours/our-vault-fails-over
 name: chamber
 description: Installs chamber and the servers that it brings up, and keeps those in the cache.
