@@ -13,31 +13,30 @@ import json
 import os
 import pathlib
 import re
-import shlex
 import shutil
 import subprocess
 import sys
 import threading
 import time
 
-BUILD = pathlib.Path("build/tidy")  # configured, not built
+from sources import (
+    BASELINE,
+    BUILD,
+    INCLUDE,
+    cache_folder,
+    changed_files,
+    configure,
+    files_of_tree,
+    headers_of,
+    settings_of,
+    text_of,
+)
+
 RULES = pathlib.Path(".clang-tidy")
-# Names the commit since which every change is checked. `ci/lint --mark-clean` moves it.
-BASELINE = pathlib.Path("ci/tidy-baseline")
-INCLUDE = re.compile(r'^#include (?:"([^"]+)"|<[^>]+>)', re.MULTILINE)
 # The libraries that most units include. Precompiling them halves the time.
 LIBRARY_HEADERS = ("algorithm", "chrono", "filesystem", "fstream", "functional", "map", "set", "thread", "fmt/format.h",
                    "nlohmann/json.hpp", "spdlog/spdlog.h", "expected")
 FINDING = re.compile(r"^(?=\S+:\d+:\d+: (?:error|warning): )", re.MULTILINE)
-
-
-def git(*arguments: str) -> list[str]:
-    return subprocess.run(["git", *arguments], check=True, capture_output=True, text=True).stdout.splitlines()
-
-
-@functools.cache
-def text_of(file: str) -> str:
-    return pathlib.Path(file).read_text(encoding="utf-8")
 
 
 @dataclasses.dataclass
@@ -46,15 +45,7 @@ class Unit:
 
     @functools.cached_property
     def headers(self) -> set[str]:
-        """Our headers that it includes, directly or not."""
-        found: set[str] = set()
-        todo = list(self.sources)
-        while todo:
-            for name in INCLUDE.findall(text_of(todo.pop())):
-                if name and name not in found and pathlib.Path(name).exists():
-                    found.add(name)
-                    todo.append(name)
-        return found
+        return headers_of(*self.sources)
 
     def joined(self) -> tuple[str, list[str]]:
         """The sources as one text, and the `file:line` that each of its lines came from. They are not joined by #include, because
@@ -71,38 +62,12 @@ class Unit:
         return "\n".join(lines) + "\n", origins
 
 
-def configure() -> tuple[list[Unit], list[str]]:
-    """Returns the units, and compiler flags that suit all of them."""
-    subprocess.run(["cmake", "--preset", "release", "-B", BUILD], check=True, stdout=subprocess.DEVNULL)
+def units_of(compiled: list[str]) -> list[Unit]:
     sources = files_of_tree("*.cc")  # without those that the build generates
-    # Clang would take the system's standard library, which may be older than GCC's.
-    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], check=True, capture_output=True, text=True).stdout
-    units, flags = [], {"-std=gnu++23", f"--gcc-install-dir={pathlib.Path(libgcc).parent}"}
-    for command in json.loads((BUILD / "compile_commands.json").read_text()):
-        line = re.sub(r"-isystem ", "-isystem", command["command"])
-        flags.update(word for word in shlex.split(line) if word.startswith(("-D", "-I", "-isystem")))
-        if "/Unity/" in command["file"]:
-            names = map(os.path.relpath, INCLUDE.findall(text_of(command["file"])))
-            units.append(Unit([name for name in names if name in sources]))
+    units = [Unit([name for name in map(os.path.relpath, INCLUDE.findall(text_of(file))) if name in sources])
+             for file in compiled if "/Unity/" in file]
     joined = {source for unit in units for source in unit.sources}
-    units += [Unit([source]) for source in sources if source not in joined]
-    return units, sorted(flags)
-
-
-def files_of_tree(pattern: str) -> list[str]:
-    names = git("ls-files", "--cached", "--others", "--exclude-standard", pattern)
-    return [name for name in names if pathlib.Path(name).exists()]
-
-
-def changed_files() -> set[str] | None:
-    """Since the baseline, including uncommitted and new files. None means that everything has to be checked."""
-    try:
-        changed = {*git("diff", "--name-only", BASELINE.read_text().strip(), "--"),
-                   *git("ls-files", "--others", "--exclude-standard")}
-    except (FileNotFoundError, subprocess.CalledProcessError):
-        print(f"clang-tidy: this clone lacks the commit in {BASELINE}, so every file is checked")
-        return None
-    return None if str(RULES) in changed else changed
+    return units + [Unit([source]) for source in sources if source not in joined]
 
 
 def units_for(changed: set[str], units: list[Unit]) -> list[Unit]:
@@ -127,12 +92,8 @@ class Tidy:
         self.flags, self.deadline = flags, deadline
         self.precompiled: dict[bool, pathlib.Path] = {}
         self.precompiling = threading.Lock()
-        version = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
-        self.settings = [re.findall(r"version \S+", version), self.command[1:], text_of(str(RULES)),
-                         [flag.replace(str(pathlib.Path.cwd()), "") for flag in flags]]
-        caches = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
-        self.clean = pathlib.Path(os.environ.get("CHAMBER_CACHE") or caches / "chamber") / "tidy"
-        self.clean.mkdir(parents=True, exist_ok=True)
+        self.settings = [settings_of(program, flags), self.command[1:], text_of(str(RULES))]
+        self.clean = cache_folder("tidy")
 
     def precompiled_header(self, for_tests: bool) -> pathlib.Path:
         with self.precompiling:
@@ -180,7 +141,8 @@ def main() -> int:
     options = parser.parse_args()
     deadline = time.monotonic() + 60 * options.minutes
 
-    units, flags = configure()
+    compiled, flags = configure()
+    units = units_of(compiled)
     included = {header for unit in units for header in unit.headers}
     findings: set[str] = set()
 
@@ -193,7 +155,7 @@ def main() -> int:
 
     report([f"{header}: no source file includes it\n" for header in files_of_tree("*.h") if header not in included])
     chosen = sorted(units, key=lambda unit: -sum(len(text_of(source)) for source in unit.sources))
-    if options.changed and (changed := changed_files()) is not None:
+    if options.changed and (changed := changed_files()) is not None and str(RULES) not in changed:
         chosen = units_for(changed, chosen)
     if options.analyzer:
         share, shares = map(int, options.analyzer.split("/"))
