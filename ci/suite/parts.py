@@ -18,7 +18,7 @@ LIMIT_MINUTES = 30
 
 QUICK = ("unit", "checks")
 DEFAULT = (*QUICK, "smoke")  # these need neither root nor Docker
-LANDING = (*DEFAULT, "tidy-changed", "buggy-store-short", "spot-check", "kind-landing")
+LANDING = (*DEFAULT, "alone-changed", "tidy-changed", "buggy-store-short", "spot-check", "kind-landing")
 
 NEED_ROOT = "|".join(pathlib.Path(__file__).with_name("root-tests.txt").read_text().split())
 ASSERT_SPEED = (r"^Forms\.TakeTimeAsTheTextIsLong|^DeliveryCostTest\.|^OpenLoopTest\.AddsThreadsUntilTheRateIsMet"
@@ -124,11 +124,13 @@ def landing_parts() -> Iterator[Part]:
         Command("ci/debian/test"),
         Command("ci/lint --quick"),
         Command("python3 -m ci.suite.membership")))
-    yield Part("smoke", "released promises, the quickest tests with servers, and one scenario healthy and broken", WITH_SERVERS, (
+    yield Part("smoke", "released promises, the quickest tests with servers, and a scenario when installed", WITH_SERVERS, (
         Command(f"ci/released/check {CHAMBER}"),  # a search resumes only where its servers are
         Ctest("itest", len(SMOKE_TESTS), only=SMOKE),
-        Scenario("failover/vault-leader-killed"),
-        Scenario("failover/vault-leader-killed", system="broken")))
+        Scenario("failover/vault-leader-killed", is_installed=True),
+        Scenario("failover/vault-leader-killed", system="broken", is_installed=True)))
+    yield Part("alone-changed", "the source files that changed since ci/tidy-baseline compile by themselves", (PACKAGES,),
+               (Command("python3 ci/compile_alone.py --changed"),))
     yield Part("tidy-changed", "clang-tidy of the files that changed since ci/tidy-baseline", (PACKAGES,),
                (Command("python3 ci/tidy.py --minutes 30 --changed"),))
     yield Part("buggy-store-short", "one run of stores with seeded bugs", WITH_SERVERS,
@@ -241,6 +243,9 @@ def code_parts() -> Iterator[Part]:
     for name, (number, count) in shares("analyzer", 8):
         yield Part(name, "clang-tidy with the static analyzer, on a share of all files", (PACKAGES,),
                    (Command(f"python3 ci/tidy.py --minutes {LIMIT_MINUTES} --analyzer {number}/{count}"),))
+    for name, (number, count) in shares("alone", 3):
+        yield Part(name, "a share of all source files compile by themselves", (PACKAGES,),
+                   (Command(f"python3 ci/compile_alone.py --share {number}/{count}"),))
     yield Part("benchmarks", "the benchmarks compile", WITH_BUILD, (Command("ci/build benchmarks"),))
     for toolchain in ("debian13", "unstable", "clang"):
         yield Part(f"toolchain-{toolchain}", f"the build and the unit tests with the toolchain {toolchain}",

@@ -71,11 +71,13 @@ class Matrix:
     matrix: str
     # How many cases must show a known defect. With 0, one that does not show is a remark: some show only in most runs.
     defects: int = 0
+    is_installed: bool = False  # it runs from an installed copy, with the checkout hidden
 
     def run(self, folder: pathlib.Path, deadline: float | None = None) -> list[Result]:
         """With a deadline, by time.monotonic(), it gets no missing server, because that may mean compiling it."""
         out = folder / file_name(pathlib.Path(self.matrix).stem)
-        command = [CHAMBER, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", str(out)]
+        program = ["ci/installed", "--keep", str(folder), "chamber"] if self.is_installed else [CHAMBER]
+        command = [*program, "matrix", "run", self.matrix, "--jobs", "1", "--retries", "0", "--out", str(out)]
         if deadline is None:
             # A case whose servers are missing is reported as not run, with the reason.
             subprocess.run([CHAMBER, "servers", "get", "--for", self.matrix], check=False)
@@ -113,9 +115,10 @@ class Scenario:
     scenario: str  # with its family
     substrate: str = "local"
     system: str = "healthy"  # or "broken"
+    is_installed: bool = False  # as of a Matrix
 
     def __str__(self) -> str:
-        return f"{self.scenario} on {self.substrate}, {self.system}"
+        return f"{self.scenario} on {self.substrate}, {self.system}{', installed' if self.is_installed else ''}"
 
     def attempt(self, number: int, folder: pathlib.Path, deadline: float | None) -> Result:
         axes = {"environment": ["as-written"], "configuration": ["minimal"], "substrate": [self.substrate],
@@ -123,8 +126,9 @@ class Scenario:
         file = folder / f"{file_name(str(self))}-{number}.yaml"
         file.write_text(json.dumps({"name": "one-scenario", "about": "A built-in scenario as it is written.", "axes": axes,
                                     "accept_defects": [self.scenario]}))
+        matrix = Matrix(str(file), is_installed=self.is_installed)
         # A result that follows that of the only case overrules it.
-        return dataclasses.replace(Matrix(str(file)).run(folder, deadline)[-1], name=str(self))
+        return dataclasses.replace(matrix.run(folder, deadline)[-1], name=str(self))
 
     def run(self, folder: pathlib.Path, deadline: float | None = None) -> list[Result]:
         first = self.attempt(1, folder, deadline)
