@@ -8,10 +8,12 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <future>
 
 #include "harness/base/log.h"
 #include "harness/disk/file_content.h"
 #include "harness/disk/fuse_session.h"
+#include "harness/disk/sync_calls.h"
 #include "harness/process/process.h"
 #include "harness/process/start_diagnosis.h"
 
@@ -43,6 +45,7 @@ class MountedDisk final : public Disk {
   MountedDisk& operator=(const MountedDisk&) = delete;
   ~MountedDisk() override {
     end_trouble();  // who waits is answered while there is a session
+    sync_calls_.reset();
     if (session_) umount2(place_.c_str(), MNT_DETACH);
   }
 
@@ -59,6 +62,7 @@ class MountedDisk final : public Disk {
       return std::unexpected(session.error());
     }
     session_ = *std::move(session);
+    sync_calls_ = CHAMBER_TRY(SyncCalls::answer(place_, [this] { return sync_everything(); }));
     return {};
   }
 
@@ -115,6 +119,19 @@ class MountedDisk final : public Disk {
   }
 
  private:
+  // 0 or an errno. It meets the same trouble as fsync(2).
+  int sync_everything() {
+    const auto turn = std::make_shared<std::promise<void>>();
+    const std::future<void> has_turn = turn->get_future();
+    const Troubles::Fate fate =
+        shared_.troubles.meet(DiskCall::kSync, [&]() -> Troubles::Call { return [turn] { turn->set_value(); }; });
+    if (fate == Troubles::Fate::kFails) return EIO;
+    if (fate == Troubles::Fate::kWaits) has_turn.wait();
+    session_->forget({all_inodes(), {}});  // the kernel then writes the pages of memory maps
+    settle();
+    return 0;
+  }
+
   void leave(std::optional<std::uint64_t> pages) {
     with_volume([&](Volume& volume) { volume.leave(pages); });
   }
@@ -179,6 +196,7 @@ class MountedDisk final : public Disk {
   fs::path place_;
   SharedVolume shared_;
   std::unique_ptr<FuseSession> session_;
+  std::unique_ptr<SyncCalls> sync_calls_;
 };
 
 }  // namespace

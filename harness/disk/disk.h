@@ -6,7 +6,7 @@
 // the connection, and the mount goes with the cell's mount namespace. Reads are served from the kernel's page cache as
 // on any disk; each write and each change of a name is one message to a thread of this process.
 //
-// What it doesn't know: syncfs(2) and sync(2) never reach a FUSE file system, so they make nothing durable here.
+// sync(2) and syncfs(2) count only for the programs that this process starts after the mount (sync_calls.h).
 // Extended attributes: there are none. Locks: the kernel's own.
 #pragma once
 
