@@ -33,13 +33,11 @@ RecordedRound round_in(const Event& event) {
   return round;
 }
 
-// From each fault's proof to the start of its removal.
-std::vector<Window> proven_stretches(const History& history) {
-  std::vector<Window> stretches;
-  for (const FaultRecord& fault : fault_records(history)) {
-    if (fault.proof != nullptr) stretches.push_back({fault.proof->at, fault.removal(), fault.what});
-  }
-  return stretches;
+// A round that began before the fault may have done all its work by then. So may one that began before the proof,
+// unless it lasted to the fault's removal: the proof of a step comes only when the step ends.
+bool began_during(const RecordedRound& round, const FaultRecord& fault) {
+  return fault.proof != nullptr && round.start >= fault.from && round.start <= fault.removal() &&
+         (round.start >= fault.proof->at || round.end() >= fault.removal());
 }
 
 class RoundJudge {
@@ -124,15 +122,12 @@ class RoundJudge {
     if (rounds_.empty() || rounds_.front().stage != TestRound::Stage::kFirst) return "the first round is missing";
     if (rounds_.back().stage != TestRound::Stage::kLast) return "the round after recovery is missing";
     if (when_ != When::kDuringFault) return "";
-    // A round that only ends inside a fault may have done all its work before it.
-    for (const Window& proven : proven_stretches(history_)) {
-      const auto meets_it = [&](const RecordedRound& round) {
-        return round.start <= proven.to && (round.start >= proven.from || round.end() >= proven.to);
-      };
-      if (std::ranges::any_of(rounds_, meets_it)) return "";
+    for (const FaultRecord& fault : fault_records(history_)) {
+      if (std::ranges::any_of(rounds_, [&](const RecordedRound& round) { return began_during(round, fault); }))
+        return "";
     }
-    if (options_.is_command) return "no round ran during a proven fault; lengthen the fault";
-    return "no round ran during a proven fault; lengthen the fault, or shorten the test's `every`";
+    if (options_.is_command) return "no round began during a proven fault; lengthen the fault, or shorten the command";
+    return "no round began during a proven fault; lengthen the fault, or shorten the test or its `every`";
   }
 
   [[nodiscard]] CheckResult conclude(Judgement judgement, std::string summary, const Rounds& shown) const {

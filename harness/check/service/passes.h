@@ -45,7 +45,7 @@ struct PassesOptions {
 };
 
 // fail: a round that counts failed. inconclusive: a round did not pass before the first fault; a round that counts is
-// inconclusive; the first or last round is missing; with kDuringFault, no round ran during a proven fault.
+// inconclusive; the first or last round is missing; with kDuringFault, no round began during a proven fault.
 [[nodiscard]] CheckResult check_passes(const History& history, const PassesOptions& options);
 
 }  // namespace chamber
