@@ -17,6 +17,7 @@
 #include "scenarios/language/steps/promql.h"
 #include "scenarios/language/steps/step_list.h"
 #include "scenarios/language/validate.h"
+#include "scenarios/language/other_names.h"
 
 namespace chamber::language {
 namespace {
@@ -149,10 +150,10 @@ Shape<std::string> subject_shape(const CheckSpec& spec, const Vocabulary& vocabu
       for (const TargetSpec& target : vocabulary.targets) {
         if (target.is_role) names.push_back({target.name, target.doc});
       }
-      return document::one_of("a role", names);
+      return one_of_names("a role", names, vocabulary);
     case Subject::kComponent:
       for (const ComponentSpec& component : vocabulary.components) names.push_back({component.name, component.doc});
-      return document::one_of("a component", names);
+      return one_of_names("a component", names, vocabulary);
     case Subject::kFault:
       for (const FaultSpec& fault : vocabulary.faults) names.push_back({fault.name, fault.doc});
       return document::one_of("a fault", names);

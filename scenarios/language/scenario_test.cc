@@ -1,6 +1,6 @@
 #include "scenarios/language/scenario.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <chrono>
 
@@ -37,6 +37,25 @@ std::string complaint(const Text& text, const std::vector<std::string>& override
   if (result) return "";
   EXPECT_EQ(result.error().kind(), ErrorKind::kInput);
   return result.error().message();
+}
+
+TEST(Scenario, SuggestsOurNameForAnotherServersWord) {
+  using testing::EndsWith;
+  for (const auto& [written, meant] :
+       {std::pair("postgres.leader", "postgres.primary"), std::pair("postgres.standby.one", "postgres.replica.one"),
+        std::pair("patroni.master", "postgres.primary"), std::pair("vault.active", "vault.leader"),
+        std::pair("etcd.leader", "dcs.leader"), std::pair("minio.all", "objectstore.all"),
+        std::pair("minio-2", "objectstore-2")}) {
+    EXPECT_THAT(complaint({.faults = fmt::format("[{{at: 1s, do: kill, target: {}, for: 1s}}]", written)}),
+                EndsWith(fmt::format("is not a target; did you mean \"{}\"?", meant)));
+  }
+  EXPECT_THAT(complaint({.faults = "[{at: 1s, do: kill, target: postgres.boss, for: 1s}]"}),
+              testing::AllOf(testing::HasSubstr("; postgres has "), testing::HasSubstr("postgres.primary")));
+  EXPECT_THAT(complaint({.checks = "[{roles_kept: postgres.leader}]"}), EndsWith("mean \"postgres.primary\"?"));
+  EXPECT_EQ(complaint({.stack = "{vault: 3, minio: 4}"}),
+            "x.yaml:3:19: \"minio\" is not a component; did you mean \"objectstore\"?");
+  EXPECT_THAT(complaint({.stack = "{openbao: 3}"}), EndsWith("did you mean \"vault\", with `engine: openbao`?"));
+  EXPECT_THAT(complaint({}, {"stack.etcd=3"}), EndsWith("did you mean \"dcs\"?"));
 }
 
 TEST(Scenario, ReadsWithDefaultsAndPlaces) {
@@ -115,7 +134,7 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
             "x.yaml:7:11: \"linearisable\" is not a check; did you mean \"linearizable\"?");
   EXPECT_EQ(
       complaint({.checks = "[{roles_changed: vault.one}]"}),
-      "x.yaml:7:26: \"vault.one\" is not a role; known: dcs.leader, postgres.primary, postgres.sync, vault.leader");
+      "x.yaml:7:26: \"vault.one\" is not a role; vault has vault.leader");
   EXPECT_EQ(complaint({.more = "sed: 7\nseed: -1\nname: y\n"}),
             "x.yaml:8:1: unknown key \"sed\" in a scenario; did you mean \"seed\"?\n"
             "x.yaml:9:7: \"-1\" is not a whole number; write digits, such as 20\n"

@@ -12,6 +12,7 @@
 #include "harness/document/near_words.h"
 #include "scenarios/language/events/relative_target.h"
 #include "scenarios/language/steps/commands.h"
+#include "scenarios/language/other_names.h"
 
 namespace chamber::language {
 namespace {
@@ -113,7 +114,7 @@ Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
   std::vector<std::string> names;
   for (const TargetSpec& target : vocabulary.targets) names.push_back(target.name);
-  const auto read = [by_name, components, names](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+  const auto read = [by_name, components, names, others = OtherNames(vocabulary)](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     const bool is_node =
         node.kind == Node::Kind::kScalar &&
         std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
@@ -124,7 +125,9 @@ Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
       return by_name.read(node, mistakes);
     std::string advice = node.text.starts_with("zone")
                              ? "; for a whole zone, target a node or role in it and add `scope: zone`"
-                             : document::suggest_near_words(node.text, names);
+                             : others.advice(node.text, names);
+    if (advice.empty()) advice = others.advice_on_node(node.text, component_of_node(node.text));
+    if (advice.empty()) advice = document::suggest_near_words(node.text, names);
     if (advice.empty()) advice = "; write a node such as vault-0, or one of `chamber list targets`";
     mistakes.add(node.source, fmt::format("{} is not a target{}", document::quote(node.text), advice));
     return std::nullopt;

@@ -5,6 +5,7 @@
 
 #include "scenarios/language/events/relative_target.h"
 #include "scenarios/language/events/trigger.h"
+#include "scenarios/language/other_names.h"
 
 namespace chamber::language {
 namespace {
@@ -58,7 +59,7 @@ TriggerNames trigger_names(const Vocabulary& vocabulary) {
   for (const TargetSpec& target : vocabulary.targets) {
     if (target.is_role) roles.push_back({target.name, target.doc});
   }
-  return {document::define("event_name", event_name_shape(vocabulary)), document::one_of("a role", roles),
+  return {document::define("event_name", event_name_shape(vocabulary)), one_of_names("a role", roles, vocabulary),
           defined_elsewhere("target", target_shape(vocabulary))};
 }
 
