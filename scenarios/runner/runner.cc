@@ -12,10 +12,14 @@
 
 #include "fixtures/broken/breakages.h"
 #include "fixtures/platform/acts.h"
+#include "fixtures/platform/commands/command_run.h"
 #include "fixtures/platform/examination.h"
 #include "fixtures/platform/free_space_watch.h"
+#include "fixtures/platform/operator/operator.h"
 #include "harness/base/eventually.h"
+#include "harness/base/not_run.h"
 #include "harness/cell/target_list.h"
+#include "harness/check/steps/refusal.h"
 #include "harness/history/notes.h"
 #include "harness/history/reader.h"
 #include "harness/history/recorder.h"
@@ -128,7 +132,18 @@ class Run {
     under_load_.stop = ending_.get_token();
   }
 
+  // A command that a cell cannot emulate is chamber's limit, and no failure of the platform.
   Result<RunOutcome> run() {
+    Result<RunOutcome> outcome = run_and_judge();
+    take_refusal();
+    if (!refusal_ || request_.stop.stop_requested()) return outcome;
+    if (outcome && std::ranges::contains(outcome->verdict.results, Judgement::kFail, &CheckResult::judgement))
+      return outcome;
+    return fail_not_run("a cell cannot run a command of {}: {}", *plan_.name, printable(refusal_->why, 600));
+  }
+
+ private:
+  Result<RunOutcome> run_and_judge() {
     const std::stop_callback on_stop(request_.stop, [this] { ending_.request_stop(); });
     broken_ = CHAMBER_TRY(broken_parts(plan_));
     CHAMBER_CHECK(require_cell_fits(request_, broken_));
@@ -153,6 +168,11 @@ class Run {
     const std::string stopped = request_.guard == nullptr ? "" : request_.guard->why_stopped();
     if (!stopped.empty()) recorder_->event(EventKind::kNote, kStoppedEarly, stopped);
     if (steps_) steps_->stop_recording();
+    take_refusal();
+    if (refusal_) {
+      recorder_->event(EventKind::kNote, std::string(kRefusalNote), printable(refusal_->why, 300),
+                       std::max(refusal_->at, recorder_->origin()));
+    }
     CHAMBER_CHECK(recorder_->close());
     if (request_.stop.stop_requested()) outcome_.incomplete = stopped.empty() ? "interrupted" : "stopped: " + stopped;
     // The checks still run on the history that was recorded before a stop condition.
@@ -160,7 +180,11 @@ class Run {
     return std::move(outcome_);
   }
 
- private:
+  void take_refusal() {
+    AdministratorNode* const node = request_.platform.find<AdministratorNode>();
+    if (node != nullptr && language::has_commands(plan_) && !refusal_) refusal_ = node->programs().take_first_refusal();
+  }
+
   void note_pod_names() {
     std::vector<std::string> names;
     for (const NodeSpec& node : request_.platform.substrate().nodes()) {
@@ -371,6 +395,7 @@ class Run {
   load::ProcessNumbers numbers_;
   std::unique_ptr<Recorder> recorder_;
   std::unique_ptr<Steps> steps_;  // null when the plan has no commands
+  std::optional<MachinePrograms::Refusal> refusal_;
   std::unique_ptr<Observer> crashes_;
   Duration healing_time_{};
   std::optional<Instant> last_wait_ends_;

@@ -2,6 +2,8 @@
 // These base classes are what a substrate without the part has: they see nothing and refuse every change.
 #pragma once
 
+#include <sys/types.h>
+
 #include <array>
 #include <istream>
 #include <memory>
@@ -21,6 +23,7 @@ struct ProcessState {
   bool started = false;                 // ever
   bool running = false;                 // a paused process runs
   bool planned = false;                 // its end was asked for through this interface
+  pid_t id = 0;                         // as its node sees it; 0 where the substrate does not know it
   std::string ended_how;                // "exit code 1", "signal 9 (Killed)"; empty while it runs
   std::optional<ExitStatus> exit = {};  // where the substrate knows it
 

@@ -45,6 +45,13 @@ code() { "$@" && echo 0 || echo $?; }
 [ $(code ssh app1 exit 7) = 7 ]
 [ $(code ssh app1 systemctl restart nothing) = 5 ]
 ssh app1 'systemctl daemon-reload && systemctl is-enabled web && ! systemctl is-failed web && service web status'
+pid=$(ssh app1 systemctl show -P MainPID web)
+ssh app1 "grep -zx CHAMBER_UNIT=web /proc/$pid/environ"
+[ "$(ssh app1 systemctl show -p ActiveState,SubState shop)" = $'ActiveState=active\nSubState=running' ]
+[ $(ssh app1 systemctl show -p LoadState --value nothing) = not-found ]
+date -d "$(ssh app1 systemctl show -P ActiveEnterTimestamp web)"
+ssh app1 systemctl stop web
+[ $(ssh app1 systemctl show -p MainPID web) = MainPID=0 ]
 ssh app1 systemctl restart --no-block web
 until ssh app1 curl -fs localhost:8000/up; do sleep 0.1; done
 ssh app1 journalctl -u shop --since -5min | grep 'GET /up' >/dev/null
@@ -59,7 +66,7 @@ echo 'exit 6' >/tmp/script
   EXPECT_THAT(ended.err, testing::ContainsRegex("slow: started.*pause web-0.*\\| slept.*\\| last"));
 }
 
-TEST_F(RunbookTest, ARefusalFailsTheStepWhateverTheScriptDoesWithIt) {
+TEST_F(RunbookTest, ARefusalIsNotRunWhateverTheScriptDoesWithIt) {
   add_runbook("- {run: 'true'}\n");
   ASSERT_EQ(chamber({"up", "web"}).code, 0);
   const std::string cell = only_folder().filename();
@@ -69,9 +76,15 @@ TEST_F(RunbookTest, ARefusalFailsTheStepWhateverTheScriptDoesWithIt) {
         std::pair("env -i /bin/sh -c \"$(command -v journalctl) -k\"", "journalctl: ")}) {
     add_runbook(fmt::format("- run: |\n    if {} 2>/dev/null; then echo yes; fi\n", command));
     const Ended ended = run("web", {"--in", cell});
-    EXPECT_EQ(judgement_of("steps succeeded"), "fail") << command;
-    EXPECT_THAT(ended.out, HasSubstr(refusal)) << command;
+    EXPECT_EQ(ended.code, 3) << command;
+    EXPECT_THAT(ended.err, testing::AllOf(HasSubstr("not run: "), HasSubstr(refusal))) << command;
   }
+  add_runbook("- {run: 'true'}\n", "setup: [{run: ssh web-0 systemctl show -p CPUWeight web}]\n");
+  const Ended in_setup = run("web", {"--in", cell});
+  EXPECT_EQ(in_setup.code, 3);
+  EXPECT_THAT(in_setup.err, HasSubstr("does not know the property CPUWeight"));
+  add_runbook("- {run: 'true'}\n");
+  EXPECT_EQ(run("web", {"--in", cell}).code, 0);
 }
 
 TEST_F(RunbookTest, OutputThroughTeeIsWholeAndAllFilesShareOneLimit) {
@@ -91,7 +104,9 @@ steps:
       vault status | grep 'HA Mode.*standby'
       systemctl kill -s KILL vault
       if systemctl is-active vault; then exit 1; fi
+      [ $(systemctl show -P Result vault) = signal ]
       until systemctl is-active vault; do sleep 0.5; done
+      [ $(systemctl show -P NRestarts vault) = 1 ]
   - on: loadbalancer-0
     run: |
       cd /node

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/check/allowed_loss/rollback.h"
+#include "harness/check/steps/refusal.h"
 #include "harness/check/steps/steps_succeeded.h"
 #include "harness/history/notes.h"
 #include "scenarios/language/steps/commands.h"
@@ -45,7 +46,7 @@ void account_for_steps(const language::Plan& plan, std::vector<Check>& checks) {
   // First, because a step that failed explains what other checks found.
   const auto planned = std::ranges::count_if(plan.faults, language::is_step);
   checks.insert(checks.begin(), steps_succeeded_check(static_cast<std::size_t>(planned)));
-  for (Check& check : checks) check = unless_login_lost(std::move(check));
+  for (Check& check : checks) check = unless_refused(unless_login_lost(std::move(check)));
 }
 
 }  // namespace chamber
