@@ -13,11 +13,11 @@
 #include "scenarios/language/deferred_shape.h"
 #include "scenarios/language/events/trigger_keys.h"
 #include "scenarios/language/extends.h"
+#include "scenarios/language/other_names.h"
 #include "scenarios/language/steps/commands.h"
 #include "scenarios/language/steps/promql.h"
 #include "scenarios/language/steps/step_list.h"
 #include "scenarios/language/validate.h"
-#include "scenarios/language/other_names.h"
 
 namespace chamber::language {
 namespace {

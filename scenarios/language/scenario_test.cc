@@ -132,9 +132,8 @@ TEST(Scenario, TellsMistakesOfKeysAndValues) {
             "x.yaml:7:42: \"no_falt\" is not a choice for when; did you mean \"no_fault\"?");
   EXPECT_EQ(complaint({.checks = "[{linearisable: vault.register}]"}),
             "x.yaml:7:11: \"linearisable\" is not a check; did you mean \"linearizable\"?");
-  EXPECT_EQ(
-      complaint({.checks = "[{roles_changed: vault.one}]"}),
-      "x.yaml:7:26: \"vault.one\" is not a role; vault has vault.leader");
+  EXPECT_EQ(complaint({.checks = "[{roles_changed: vault.one}]"}),
+            "x.yaml:7:26: \"vault.one\" is not a role; vault has vault.leader");
   EXPECT_EQ(complaint({.more = "sed: 7\nseed: -1\nname: y\n"}),
             "x.yaml:8:1: unknown key \"sed\" in a scenario; did you mean \"seed\"?\n"
             "x.yaml:9:7: \"-1\" is not a whole number; write digits, such as 20\n"

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "harness/document/json_value.h"
-#include "scenarios/language/tuning/tuning.h"
 #include "scenarios/language/other_names.h"
+#include "scenarios/language/tuning/tuning.h"
 
 namespace chamber::language {
 namespace {
@@ -400,7 +400,8 @@ Shape<StackEntry> stack_shape(const Vocabulary& vocabulary) {
       [](Located<std::string> profile) { return StackEntry{.source = {}, .profile = profile, .components = {}}; },
       [](const StackEntry& stack) { return stack.profile.value_or(Located<std::string>{}); });
   const Shape<StackEntry> either = document::short_or_full(brief, stack_map_shape(vocabulary));
-  const auto read = [either, others = OtherNames(vocabulary)](const Node& node, Mistakes& mistakes) -> std::optional<StackEntry> {
+  const auto read = [either, others = OtherNames(vocabulary)](const Node& node,
+                                                              Mistakes& mistakes) -> std::optional<StackEntry> {
     const std::size_t before = mistakes.count();
     for (const document::Entry& entry : node.entries) {
       if (const std::string advice = others.advice_on_component(entry.key); !advice.empty())

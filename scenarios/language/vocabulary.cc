@@ -11,8 +11,8 @@
 #include "harness/document/json_value.h"
 #include "harness/document/near_words.h"
 #include "scenarios/language/events/relative_target.h"
-#include "scenarios/language/steps/commands.h"
 #include "scenarios/language/other_names.h"
+#include "scenarios/language/steps/commands.h"
 
 namespace chamber::language {
 namespace {
@@ -114,7 +114,8 @@ Shape<std::string> single_target_shape(const Vocabulary& vocabulary) {
   const Json schema = {{"anyOf", {by_name.schema(), {{"type", "string"}, {"pattern", node_pattern}}}}};
   std::vector<std::string> names;
   for (const TargetSpec& target : vocabulary.targets) names.push_back(target.name);
-  const auto read = [by_name, components, names, others = OtherNames(vocabulary)](const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
+  const auto read = [by_name, components, names, others = OtherNames(vocabulary)](
+                        const Node& node, Mistakes& mistakes) -> std::optional<std::string> {
     const bool is_node =
         node.kind == Node::Kind::kScalar &&
         std::find(components.begin(), components.end(), component_of_node(node.text)) != components.end();
