@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <cstring>
+#include <map>
+#include <mutex>
 #include <set>
 #include <utility>
 
@@ -83,19 +85,50 @@ std::string in_json(std::string_view text) {
   return escaped;
 }
 
+class MaskedSecrets {
+ public:
+  void add(const fs::path& file, const std::string& name) {
+    const std::lock_guard lock(mutex_);
+    names_[file].insert(name);
+  }
+
+  // A run's directory also has a path below /proc/self/fd.
+  [[nodiscard]] std::set<std::string> names_in(const fs::path& file) const {
+    const std::lock_guard lock(mutex_);
+    std::set<std::string> found;
+    for (const auto& [log, names] : names_) {
+      if (std::error_code removed; fs::equivalent(log, file, removed)) found.insert_range(names);
+    }
+    return found;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  std::map<fs::path, std::set<std::string>> names_;
+};
+
+MaskedSecrets& masked_secrets() {
+  static MaskedSecrets all;
+  return all;
+}
+
 }  // namespace
 
-SecretFinder::SecretFinder(std::vector<Secret> secrets) : secrets_(std::move(secrets)), maybe_(kTable) {
-  for (std::size_t i = 0, given = secrets_.size(); i < given; ++i) {
-    std::string escaped = in_json(secrets_[i].value);
-    if (escaped != secrets_[i].value) secrets_.push_back({secrets_[i].name, std::move(escaped)});
-  }
-  for (std::size_t i = 0; i < secrets_.size(); ++i) {
-    if (secrets_[i].value.size() < kBeginning) continue;  // the registry takes none that short
-    const std::uint64_t word = beginning_of(secrets_[i].value.data());
-    maybe_[slot_of(word)] = true;
-    by_beginning_.emplace(word, i);
-  }
+SecretFinder::SecretFinder(std::vector<Secret> secrets) : maybe_(kTable) {
+  for (Secret& secret : secrets) add(std::move(secret));
+}
+
+void SecretFinder::add(Secret secret) {
+  if (std::string escaped = in_json(secret.value); escaped != secret.value) add_form({secret.name, std::move(escaped)});
+  add_form(std::move(secret));
+}
+
+void SecretFinder::add_form(Secret secret) {
+  if (secret.value.size() < kBeginning) return;  // the registry takes none that short
+  const std::uint64_t word = beginning_of(secret.value.data());
+  maybe_[slot_of(word)] = true;
+  by_beginning_.emplace(word, secrets_.size());
+  secrets_.push_back(std::move(secret));
 }
 
 void SecretFinder::visit(std::string_view text, const std::function<void(std::size_t, const Secret&)>& found) const {
@@ -127,30 +160,46 @@ Result<SecretSearchResult> search_secrets(const fs::path& folder, const std::vec
   CHAMBER_CHECK(visit_files(folder, except, [&](const fs::path& shown, std::string_view text) -> Result<void> {
     ++result.files;
     result.bytes += text.size();
-    for (const std::string& name : finder.find_in(text)) result.found.push_back(name + " in " + shown.string());
+    std::vector<std::string> names = finder.find_in(text);
+    // After the text, because a secret is noted before it is overwritten.
+    for (const std::string& name : masked_secrets().names_in(folder / shown)) {
+      if (std::ranges::contains(secrets, name, &Secret::name) && !std::ranges::contains(names, name))
+        names.push_back(name);
+    }
+    for (const std::string& name : names) result.found.push_back(name + " in " + shown.string());
     return {};
   }));
   return result;
 }
 
-Result<bool> mask_secrets(const fs::path& folder, const std::vector<Secret>& secrets) {
+void note_masked_secret(const fs::path& file, const std::string& name) {
+  masked_secrets().add(file, name);
+}
+
+Result<void> mask_secrets(const fs::path& folder, const std::vector<Secret>& secrets) {
   const SecretFinder finder(secrets);
-  bool any = false;
-  const auto mask = [&](const fs::path& shown, std::string_view text) -> Result<void> {
+  return visit_files(folder, {}, [&](const fs::path& shown, std::string_view) {
+    return mask_secrets_in_file(folder / shown, finder);
+  });
+}
+
+Result<void> mask_secrets_in_file(const fs::path& file, const SecretFinder& finder, std::uint64_t from,
+                                  const std::function<void(const Secret&)>& found) {
+  return visit_file(file, file, [&](const fs::path&, std::string_view text) -> Result<void> {
     std::vector<std::pair<std::size_t, std::size_t>> places;  // all of them first, because they may overlap
-    finder.visit(text, [&](std::size_t at, const Secret& secret) { places.emplace_back(at, secret.value.size()); });
+    finder.visit(text.substr(std::min<std::size_t>(from, text.size())), [&](std::size_t at, const Secret& secret) {
+      if (found) found(secret);
+      places.emplace_back(from + at, secret.value.size());
+    });
     if (places.empty()) return {};
-    any = true;
-    const Fd file(open((folder / shown).c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC));
+    const Fd out(open(file.c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC));
     for (const auto& [at, size] : places) {
-      if (!file.valid() ||
-          std::cmp_not_equal(pwrite(file.get(), std::string(size, '*').data(), size, static_cast<off_t>(at)), size))
-        return fail_errno(errno, "masking a secret in {}", (folder / shown).string());
+      if (!out.valid() ||
+          std::cmp_not_equal(pwrite(out.get(), std::string(size, '*').data(), size, static_cast<off_t>(at)), size))
+        return fail_errno(errno, "masking a secret in {}", file.string());
     }
     return {};
-  };
-  CHAMBER_CHECK(visit_files(folder, {}, mask));
-  return any;
+  });
 }
 
 }  // namespace chamber

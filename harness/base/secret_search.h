@@ -14,10 +14,11 @@
 
 namespace chamber {
 
-// Looks for many secrets at once, in a time that hardly grows with their number. Immutable; any thread.
+// Looks for many secrets at once, in a time that hardly grows with their number. Any thread, except for add().
 class SecretFinder {
  public:
   explicit SecretFinder(std::vector<Secret> secrets);
+  void add(Secret secret);
   // The names of those that stand in the text, as they are or as a JSON string has them, each once.
   [[nodiscard]] std::vector<std::string> find_in(std::string_view text) const;
   // Calls `found` with the offset of each occurrence.
@@ -26,7 +27,9 @@ class SecretFinder {
  private:
   // Secrets are found by their first eight bytes, and most places of a text are passed by one look at this table.
   static constexpr std::size_t kTable = 1 << 16;
-  std::vector<Secret> secrets_;  // behind those that were given: those that JSON writes otherwise
+  void add_form(Secret secret);
+
+  std::vector<Secret> secrets_;  // also as JSON writes them, if that differs
   std::vector<bool> maybe_;
   std::unordered_multimap<std::uint64_t, std::size_t> by_beginning_;
 };
@@ -38,12 +41,19 @@ struct SecretSearchResult {
 };
 
 // Every regular file below `folder`, except for those whose path relative to it is in `except` (or below one of them).
+// It also finds the secrets that note_masked_secret() was told of.
 [[nodiscard]] Result<SecretSearchResult> search_secrets(const std::filesystem::path& folder,
                                                         const std::vector<Secret>& secrets,
                                                         const std::vector<std::filesystem::path>& except = {});
 
-// Overwrites the secrets in those files with asterisks, and returns whether there were any. A process may go on
-// appending to a file meanwhile.
-[[nodiscard]] Result<bool> mask_secrets(const std::filesystem::path& folder, const std::vector<Secret>& secrets);
+// The file would have the secret with this name, if it had not been masked. Any thread.
+void note_masked_secret(const std::filesystem::path& file, const std::string& name);
+
+// Overwrites the secrets in the files below `folder` with asterisks. A process may go on appending to a file meanwhile.
+[[nodiscard]] Result<void> mask_secrets(const std::filesystem::path& folder, const std::vector<Secret>& secrets);
+// The same in one file, from this offset on. `found` is called before a secret is overwritten.
+[[nodiscard]] Result<void> mask_secrets_in_file(const std::filesystem::path& file, const SecretFinder& finder,
+                                                std::uint64_t from = 0,
+                                                const std::function<void(const Secret&)>& found = nullptr);
 
 }  // namespace chamber

@@ -30,9 +30,9 @@ std::string SecretRegistry::redact(std::string_view text, Forms other_forms) con
   return clean;
 }
 
-std::vector<Secret> SecretRegistry::all() const {
+std::vector<Secret> SecretRegistry::after_first(std::size_t count) const {
   const std::lock_guard lock(mutex_);
-  return secrets_;
+  return {secrets_.begin() + static_cast<std::ptrdiff_t>(std::min(count, secrets_.size())), secrets_.end()};
 }
 
 SecretRegistry& secrets() {

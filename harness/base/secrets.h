@@ -28,7 +28,9 @@ class SecretRegistry {
   // The text with each known secret replaced by "‹name›", and then each of its `other_forms`, such as its base64.
   using Forms = std::vector<std::string> (*)(const std::string& secret);
   [[nodiscard]] std::string redact(std::string_view text, Forms other_forms = nullptr) const;
-  [[nodiscard]] std::vector<Secret> all() const;
+  [[nodiscard]] std::vector<Secret> all() const { return after_first(0); }
+  // In the order in which they were added. None is ever removed.
+  [[nodiscard]] std::vector<Secret> after_first(std::size_t count) const;
 
  private:
   mutable std::mutex mutex_;

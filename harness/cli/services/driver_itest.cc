@@ -103,7 +103,7 @@ class DriverTest : public ProjectTest {
 TEST_F(DriverTest, EveryModelPassesWithACorrectDriver) {
   const Ended ended = run_models({"none", "register", "set", "append", "handed-out", "list-append", "bank"}, "none");
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
-  EXPECT_THAT(text_of(last_run() / "logs/app-0.driver-app.handed-out.log"), HasSubstr("issued ‹"));
+  EXPECT_THAT(text_of(last_run() / "logs/app-0.driver-app.handed-out.log"), HasSubstr("issued ********"));
   const Ended doctor = chamber({"doctor", "app"});
   EXPECT_EQ(doctor.code, 0) << doctor.out << doctor.err;
   EXPECT_THAT(doctor.out + doctor.err, HasSubstr("transfer"));

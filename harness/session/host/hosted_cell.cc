@@ -59,10 +59,11 @@ Result<json> fill_with_data(Platform& platform, const std::function<void(const j
   return json{{"done", true}};
 }
 
-// Only when the cell ends: until then, no_secret_leaked must find them in every run.
-Result<bool> mask_logs(const std::filesystem::path& cell) {
+// Logs are masked as they are written. This is for a secret that chamber learnt long after a server had logged it.
+// Only when the cell ends: until then, no_secret_leaked must find it in every run.
+Result<void> mask_logs(const std::filesystem::path& cell) {
   std::error_code missing;
-  if (!std::filesystem::exists(cell / "logs", missing)) return false;
+  if (!std::filesystem::exists(cell / "logs", missing)) return {};
   return mask_secrets(cell / "logs", secrets().all());
 }
 
@@ -76,8 +77,10 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
     CHAMBER_CHECK(driver_.bind_claims(message, resources_));
     return json{{"done", true}};
   }
-  // Before the owner kills the cell. A server that has logged a secret must be gone, or it could log it again.
-  if (what == "mask_logs") return platform_ && CHAMBER_TRY(mask_logs(path())) ? down() : json{{"done", true}};
+  if (what == "mask_logs") {
+    CHAMBER_CHECK(mask_logs(path()));
+    return json{{"done", true}};
+  }
   if (!platform_) return fail(ErrorKind::kHarness, "the cell is not open yet");
   if (what == "up") return up(tell, request, stop);
   if (what == "run" || what == "judge") return run_scenario(tell, message, stop);
@@ -258,7 +261,7 @@ Result<json> HostedCell::down() {
           [&, i] { outcomes[i] = substrate_->processes().signal_all(substrate_->nodes()[i].name, SIGKILL); });
     }
   }
-  CHAMBER_TRY(mask_logs(path()));
+  CHAMBER_CHECK(mask_logs(path()));
   for (Result<void>& outcome : outcomes) CHAMBER_CHECK(std::move(outcome));
   return json{{"done", true}};
 }

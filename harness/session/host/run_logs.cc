@@ -24,7 +24,7 @@ Result<void> RunLogs::copy_to(const std::filesystem::path& directory) const {
     if (!(part << whole.rdbuf() << std::flush))
       return fail(ErrorKind::kHarness, "{} could not be copied to the run's directory", name);
   }
-  CHAMBER_TRY(mask_secrets(directory, secrets().all()));
+  CHAMBER_CHECK(mask_secrets(directory, secrets().all()));
   return save_skipped_bytes(directory, sizes_);
 }
 
