@@ -244,8 +244,13 @@ Result<std::vector<Check>> command_passes(const CheckRequest& request) {
                               .when = at_end ? When::kAlways : CHAMBER_TRY(when_of(request.entry)),
                               .is_command = true,
                               .only_last = at_end};
-  return std::vector<Check>{
-      {options.test, [options](const History& history) { return check_passes(history, options); }}};
+  PassesOptions as_stored = options;  // a history up to 0.10.0 has another name for `PASSWORD=$(cat FILE) …`
+  as_stored.test = command_check_name(request.entry, request.plan.checks, Substitutions::kRedactedAsStored);
+  return std::vector<Check>{{options.test, [options, as_stored](const History& history) {
+                               const bool is_stored_so =
+                                   as_stored.test != options.test && rounds_of(history, options.test).empty();
+                               return check_passes(history, is_stored_so ? as_stored : options);
+                             }}};
 }
 
 CheckWord promql_word() {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/base/text.h"
+#include "harness/net/auth/secret_arguments.h"
 #include "harness/net/auth/secret_names.h"
 
 namespace chamber {
@@ -150,13 +151,42 @@ bool is_literal(std::string_view line, const Hidden& hidden) {
   return has_digit && value.size() >= (value.find_first_of("-.") == kNowhere ? kShortestToken / 2 : kShortestToken);
 }
 
+// Of a value that is secret by its position.
+bool is_literal_argument(std::string_view line, scanning::Stretch argument) {
+  const std::string_view value = scanning::part_of(line, argument);
+  const std::string_view before = line.substr(0, argument.first);
+  const bool is_path = text::has(value, "/") && value == text::lower(value);
+  const bool expands = !before.ends_with('\'') || value.starts_with('$');
+  if (value.empty() || is_path || text::has("@%", value.substr(0, 1)) ||
+      value.find_first_of(expands ? "$`{<>" : "{") != kNowhere)
+    return false;
+  // As in `echo vault login failed`, or in a comment.
+  const bool may_be_prose =
+      text::has(before, "echo ") || before.substr(0, before.size() - 1).find_first_of("#\"'") != kNowhere;
+  return !may_be_prose || value.find_first_not_of("abcdefghijklmnopqrstuvwxyz.,:!)\\") != kNowhere;
+}
+
+// Whether the value is `$(COMMAND ARGUMENT)`, or that in backticks.
+bool is_substitution(std::string_view line, const Hidden& hidden) {
+  const std::string_view rest = line.substr(hidden.begin);
+  if (!rest.starts_with("$(") && !rest.starts_with('`')) return false;
+  const std::size_t end = rest.find(rest.starts_with('`') ? '`' : ')', 1);
+  return end != kNowhere && rest.find(' ') < end;
+}
+
 }  // namespace
 
-std::string redact_credentials(std::string_view line) {
+std::string redact_credentials(std::string_view line, Substitutions substitutions) {
   std::string out;
   std::size_t copied = 0;
   for (const Hidden& hidden : credentials_in(line)) {
-    out.append(line.substr(copied, hidden.begin - copied)).append(kRedacted);
+    out.append(line.substr(copied, hidden.begin - copied));
+    if (substitutions == Substitutions::kShown && is_substitution(line, hidden)) {
+      out.append(1, line[hidden.begin])
+          .append(redact_credentials(line.substr(hidden.begin + 1, hidden.end - hidden.begin - 1)));
+    } else {
+      out.append(kRedacted);
+    }
     copied = hidden.end;
   }
   return out.append(line.substr(copied));
@@ -170,6 +200,9 @@ std::vector<std::string> literal_credentials(std::string_view line) {
   std::vector<std::string> found;
   for (const Hidden& hidden : credentials_in(line)) {
     if (is_literal(line, hidden)) found.emplace_back(line.substr(hidden.begin, hidden.end - hidden.begin));
+  }
+  for (const scanning::PositionalSecret& argument : scanning::secret_arguments(line)) {
+    if (is_literal_argument(line, argument.value)) found.emplace_back(scanning::part_of(line, argument.value));
   }
   return found;
 }

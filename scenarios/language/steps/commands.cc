@@ -53,6 +53,12 @@ std::vector<ParameterSpec> with_command_parameters(std::vector<ParameterSpec> ow
   return own;
 }
 
+ParameterSpec record_parameter() {
+  return {.name = "record",
+          .type = ParameterType::kFlag,
+          .doc = "Stores its standard output, masked, even if it succeeds. Otherwise that is only shown."};
+}
+
 // A terminal must not act on what it shows.
 std::string without_controls(std::string_view text, std::string_view newline) {
   std::string shown;
@@ -122,7 +128,7 @@ std::map<std::string, std::string> variables_of(const Parameters& keys) {
 }
 
 document::Shape<SetupEntry> setup_shape(const Vocabulary& vocabulary) {
-  const std::vector<ParameterSpec> parameters = command_parameters(kStepTimeout);
+  const std::vector<ParameterSpec> parameters = with_command_parameters({record_parameter()}, kStepTimeout);
   document::Object<SetupEntry> object("a setup command", "", {.run = {}, .parameters = defaults_of(parameters)});
   object.required("run", &SetupEntry::run, command_shape(), "A text for `bash -euo pipefail`, or a list of arguments.");
   add_parameters(object, &SetupEntry::parameters, parameters, vocabulary);
@@ -148,7 +154,8 @@ FaultSpec step_spec() {
                        "if one is still a member."},
                {.name = "rolls_back_to",
                 .doc = "The `as` of an earlier step. Writes to the component of `target` since then are rolled back on "
-                       "purpose. It fails if they are not."}},
+                       "purpose. It fails if they are not."},
+               record_parameter()},
               kStepTimeout),
           .why_no_findings = never_has_findings};
 }
@@ -223,13 +230,13 @@ bool has_commands(const Plan& plan) {
          std::ranges::count(plan.checks, kCommandCheck, &CheckEntry::kind) > 0;
 }
 
-std::string start_of_command(const std::string& command) {
+std::string start_of_command(const std::string& command, Substitutions substitutions) {
   constexpr std::size_t kMostShown = 48;
   const std::string whole = trimmed_output(command);
   const std::size_t end = whole.find('\n');
-  return utf8::shortened(
-      without_controls(redact_credentials(whole.substr(0, end)), "") + (end == std::string::npos ? "" : " …"),
-      kMostShown);
+  return utf8::shortened(without_controls(redact_credentials(whole.substr(0, end), substitutions), "") +
+                             (end == std::string::npos ? "" : " …"),
+                         kMostShown);
 }
 
 std::string step_name(const FaultEntry& step) {
@@ -237,10 +244,11 @@ std::string step_name(const FaultEntry& step) {
   return is_step(step) ? start_of_command(text_of(step.parameters, "command")) : step.name();
 }
 
-std::string command_check_name(const CheckEntry& check, const std::vector<CheckEntry>& all) {
-  const auto label = [](const CheckEntry& one) {
+std::string command_check_name(const CheckEntry& check, const std::vector<CheckEntry>& all,
+                               Substitutions substitutions) {
+  const auto label = [substitutions](const CheckEntry& one) {
     const std::string own = text_of(one.parameters, "name");
-    return own.empty() ? start_of_command(*one.subject) : without_controls(own, " ");
+    return own.empty() ? start_of_command(*one.subject, substitutions) : without_controls(own, " ");
   };
   int number = 1;
   for (const CheckEntry& earlier : all) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/net/auth/redact.h"
 #include "scenarios/language/plan.h"
 
 namespace chamber::language {
@@ -45,12 +46,14 @@ struct WrittenCommand {
 [[nodiscard]] bool has_commands(const Plan& plan);
 
 // Its first line, shortened.
-[[nodiscard]] std::string start_of_command(const std::string& command);
+[[nodiscard]] std::string start_of_command(const std::string& command,
+                                           Substitutions substitutions = Substitutions::kShown);
 // Its `as`, or the start of its command, or the kind and the target of another fault.
 [[nodiscard]] std::string step_name(const FaultEntry& step);
 // "command" and its `name` or the start of its command, with a number if an earlier check has the same. `check` is an
 // element of `all`.
-[[nodiscard]] std::string command_check_name(const CheckEntry& check, const std::vector<CheckEntry>& all);
+[[nodiscard]] std::string command_check_name(const CheckEntry& check, const std::vector<CheckEntry>& all,
+                                             Substitutions substitutions = Substitutions::kShown);
 
 // Every command in full, for a person to read before it runs. Empty when there is none.
 [[nodiscard]] std::string commands_text(const Plan& plan);

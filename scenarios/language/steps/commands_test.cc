@@ -92,6 +92,7 @@ TEST(OwnCommands, AMistakeHasItsPlaceAndWhatToWrite) {
       {"{run: ! a}", "", "", "5:15: tags (\"!\") are not allowed; put quotes"},
       {"{run: [ -e a ]}", "", "", "5:15: YAML takes `[ … ]` for a list"},
       {"{run: [[ -e a ]]}", "", "", "5:15: YAML takes `[ … ]` for a list"},
+      {R"({run: "a\n\nvault login \\\n  made.up"})", "", "", "line 4 of the command has a secret"},
       {"{run: a, on: clients}", "", "", "5:22: a command cannot run on"},
       {"{run: a, on: vault.all}", "", "", "isn't in the stack"},
       {"{run: a, on: postgres.event_node}", "", "", "only a fault can refer to"},

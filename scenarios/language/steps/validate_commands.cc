@@ -60,13 +60,19 @@ class CommandValidation {
   }
 
   void refuse_secret(const std::string& command, const document::Source& where) {
-    const std::vector<std::string> lines = text::split(command, '\n');
-    const auto line = std::ranges::find_if(lines, has_literal_credential);
-    if (line == lines.end()) return;
-    mistakes_.add(where,
-                  fmt::format("line {} of the command has a secret, and the run's plan stores commands; generate "
-                              "it, as in $(openssl rand -hex 16), or read it from a file under `directories`",
-                              line - lines.begin() + 1));
+    std::string whole;  // a line with its continuations
+    int number = 0;
+    for (const std::string& line : text::lines(command)) {
+      ++number;
+      whole += text::trim_end(line, "\\");
+      if (has_literal_credential(whole)) {
+        return mistakes_.add(
+            where, fmt::format("line {} of the command has a secret, and the run's plan stores commands; generate "
+                               "it, as in $(openssl rand -hex 16), or read it from a file under `directories`",
+                               number));
+      }
+      if (!line.ends_with('\\')) whole.clear();
+    }
   }
 
   void variables(const Parameters& parameters) {
