@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "fixtures/platform/commands/live_output.h"
+#include "harness/process/error_json.h"
 #include "scenarios/runner/runner.h"
 
 namespace chamber {
@@ -28,6 +30,11 @@ std::string fit(std::string line) {
   const bool known = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
   line.resize(std::min<std::size_t>(line.size(), known ? size.ws_col - 1U : 79U));
   return line;
+}
+
+// A matrix or a search stores these lines among its results.
+bool is_kept_by_parent() {
+  return std::getenv(kErrorFileVariable) != nullptr;
 }
 
 }  // namespace
@@ -107,7 +114,8 @@ void Progress::event(const nlohmann::json& event) {
   } else if (kind == "progress") {
     // What comes after the load has no block any more.
     const std::string what = event.value("what", "");
-    if (what != "fault" && what != "step") block_.clear();
+    if (what != "fault" && what != "step" && what != kUnstoredOutput) block_.clear();
+    if (what == kUnstoredOutput && is_kept_by_parent()) return;
     if (verbose_ || (what != "final" && what != "check")) line(fmt::format("{:8} {}", what, event.value("text", "")));
   } else if (kind == "live") {
     load(event);

@@ -3,7 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <nlohmann/json.hpp>
+
+#include "fixtures/platform/commands/live_output.h"
+#include "harness/process/error_json.h"
 
 namespace chamber {
 namespace {
@@ -34,6 +38,18 @@ std::string progress_of_a_run(bool verbose) {
     }
   }
   return testing::internal::GetCapturedStderr();
+}
+
+TEST(ProgressLines, LackAStepsStandardOutputWhereAMatrixStoresThem) {
+  const auto shown = [] {
+    testing::internal::CaptureStderr();
+    Progress(ProgressStyle::kPlain).event({{"event", "progress"}, {"what", kUnstoredOutput}, {"text", "| printed"}});
+    return testing::internal::GetCapturedStderr();
+  };
+  EXPECT_THAT(shown(), HasSubstr("| printed"));
+  setenv(kErrorFileVariable, "case.error", 1);
+  EXPECT_EQ(shown(), "");
+  unsetenv(kErrorFileVariable);
 }
 
 TEST(ProgressLines, ShowFaultsAndFailuresAndTheRestOnlyWhenVerbose) {

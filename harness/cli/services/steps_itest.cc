@@ -61,7 +61,7 @@ TEST_F(StepsTest, ASetupCommandThatFailsIsAnErrorWithItsOutput) {
 
 TEST_F(StepsTest, AFailedStepFailsTheRunAndIsUndoneAndNeverRunAgain) {
   const Ended ended =
-      run_steps("", "{at: 200ms, do: run, as: a, command: 'echo locked; exit 3', undo: echo undone, for: 1s}");
+      run_steps("", "{at: 200ms, do: run, as: a, command: 'echo locked; exit 3', undo: echo undone >&2, for: 1s}");
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
   EXPECT_THAT(ended.out, HasSubstr("FAIL: The step \"a\""));
   EXPECT_THAT(ended.out, HasSubstr("exit code 3.\n  Its output    locked\n"));
@@ -70,6 +70,49 @@ TEST_F(StepsTest, AFailedStepFailsTheRunAndIsUndoneAndNeverRunAgain) {
   EXPECT_EQ(chamber({"check", last_run()}).code, 1);
   EXPECT_EQ(chamber({"report", last_run()}).code, 0);
   EXPECT_EQ(steps_log(), log);
+}
+
+TEST_F(StepsTest, StandardOutputIsStoredOnlyOnRequestOrAfterAFailure) {
+  // No command has these words, because the plan stores commands.
+  add_file("say", "#!/bin/sh\necho \"output-of-$1\"\necho \"error-of-$1\" >&2\n");
+  const Ended ended = run_steps(
+      "{run: ./say setup}, {run: './say retried; echo >> $STEP_DIR/n; test $(wc -l < $STEP_DIR/n) = 2', retry_for: "
+      "20s}",
+      "{at: 0s, do: run, command: './say step; touch $STEP_DIR/on', proof: './say proof; test -e $STEP_DIR/on', "
+      "undo: './say undo; rm $STEP_DIR/on', for: 200ms}, {at: 0s, do: run, command: ./say recorded, record: true}, "
+      "{at: 1s, do: run, command: './say failed; exit 1'}",
+      "{command: './say check; exit 2', when: end}");
+  EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
+  EXPECT_THAT(ended.err, HasSubstr("| output-of-step"));
+  EXPECT_THAT(ended.out, HasSubstr("exit code 2 (error-of-check); it printed \"output-of-check\""));
+  std::string stored;
+  for (const auto& file : fs::recursive_directory_iterator(last_run()))
+    stored += file.is_regular_file() ? text_of(file) : "";
+  for (const std::string name : {"setup", "retried", "step", "proof", "undo"}) {
+    EXPECT_FALSE(stored.contains("output-of-" + name)) << name;
+    EXPECT_THAT(steps_log(), HasSubstr("error-of-" + name));
+  }
+  for (const char* const kept : {"output-of-recorded", "output-of-failed"}) {
+    EXPECT_THAT(steps_log(), HasSubstr(kept));
+    EXPECT_TRUE(text_of(last_run() / "report.html").contains(kept)) << kept;
+  }
+}
+
+TEST_F(StepsTest, AServersLogIsMaskedAtOnceAndItsSecretIsStillALeak) {
+  add_web("");
+  add_service("web",
+              "run: [sh, -c, 'echo started with $API_TOKEN; exec ./server.py']\nport: 8000\n"
+              "environment: {API_TOKEN: made-up-token-of-web}\nworkloads: {up: {operations: {up: {get: /up}}}}\n");
+  add_web_scenario("1s", "", kWebIsServed);
+  const Process running = start({"run", "web", "--set", "duration=10m", "--out", root_ / "runs/killed"});
+  wait_for_words(running, "web for ");
+  const Traces traces = Traces::of(root_);
+  ASSERT_TRUE(running.signal(SIGKILL));
+  expect_nothing_left(traces);
+  EXPECT_THAT(text_of(root_ / "runs/killed/logs/web-0.server.log"), HasSubstr("started with ********************\n"));
+  EXPECT_EQ(run("web").code, 1);
+  EXPECT_EQ(judgement_of("no_secret_leaked"), "fail");
+  EXPECT_THAT(text_of(last_run() / "verdict.json"), HasSubstr("theirs.web in logs/web-0.server.log"));
 }
 
 TEST_F(StepsTest, AMissingFirstProgramIsAnErrorBeforeTheRun) {
@@ -143,10 +186,10 @@ TEST_F(StepsTest, RetriesProofsAndTheBrokenVariantWork) {
 TEST_F(StepsTest, CommandsAreUnprivilegedAndGetNothingOfTheUsersEnvironment) {
   environment_["KUBECONFIG"] = environment_["MY_TOKEN"] = "of-the-user";
   const Ended ended = run_steps(
-      "{run: env}, {run: 'if touch written; then exit 1; fi; test -d .chamber'}, "
+      "{run: env, record: true}, {run: 'if touch written; then exit 1; fi; test -d .chamber'}, "
       "{run: 'if touch written; then exit 1; fi', on: web-0}, "
       "{run: 'grep -q \"CapEff:.0*$\" /proc/self/status; test $(id -u) != 0'}, "
-      "{run: 'head -c 50000000 <(yes)'}",
+      "{run: 'head -c 50000000 <(yes)', record: true}",
       "");
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
   EXPECT_THAT(steps_log(), HasSubstr("STEP_DIR="));
@@ -193,7 +236,7 @@ TEST_F(StepsTest, VaultsSecretsAreMaskedAndItsNewSharesAreGiven) {
 setup:
   - run: vault secrets enable -path=ours kv; cp "$VAULT_SHARES_FILE" "$STEP_DIR/old"
 faults:
-  - {at: 0s, do: run, command: 'echo $VAULT_TOKEN; cat $VAULT_SHARES_FILE >&2; sh -c "sleep 3; :" $VAULT_TOKEN'}
+  - {at: 0s, do: run, record: true, command: 'echo $VAULT_TOKEN; cat $VAULT_SHARES_FILE >&2; sh -c "sleep 3; :" $VAULT_TOKEN'}
   - {at: 4s, do: vault.rekey}
 checks:
   - {command: '! cmp -s $VAULT_SHARES_FILE $STEP_DIR/old', when: end, name: shares}

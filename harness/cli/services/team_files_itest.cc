@@ -76,6 +76,7 @@ TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
       "copy: {postgres: {/opt/archive: archive}}, hosts: {db.example.com: loadbalancer-0}",
       "postgres: 2, pooler: 1", "pooler.append", R"sh(
 - on: postgres.primary
+  record: true
   run: |
     [ "$(psql -h db.example.com -p 5000 -Atc 'show work_mem')" = 7MB ]
     psql -c 'select pg_switch_wal()'
@@ -83,6 +84,7 @@ TEST_F(TeamFilesTest, ASwitchoverGoesThroughTheirPortsAndNoSecretIsStored) {
     cat /data/patroni/PG_VERSION /etc/patroni/patroni.yml
     /usr/local/bin/patronictl -c /etc/patroni/patroni.yml switchover main --force
 - on: loadbalancer-0
+  record: true
   run: |
     cat /etc/haproxy/haproxy.cfg
     sed -i '$a mistyped' /etc/haproxy/haproxy.cfg

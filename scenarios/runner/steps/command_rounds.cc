@@ -1,5 +1,7 @@
 #include "scenarios/runner/steps/command_rounds.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -58,6 +60,23 @@ std::string what_is_wrong(const std::string& printed, std::optional<double> numb
   return least && *number < *least ? fmt::format(", and at least {} is required", *least) : "";
 }
 
+// On one line. A server's reason is often JSON, whose last line is only a brace.
+std::string end_of_stream(std::string_view masked_text) {
+  constexpr std::size_t kMostBytes = 200;
+  const std::string line = fmt::format("{}", fmt::join(text::words(masked_text), " "));
+  std::size_t from = line.size() - std::min(line.size(), kMostBytes);
+  while (from < line.size() && utf8::continues(line[from])) ++from;
+  return (from == 0 ? "" : "…") + printable(line.substr(from), 2 * kMostBytes);
+}
+
+// With the end of both streams: `curl --fail-with-body` has the status on one, and the server's reason on the other.
+std::string summary_of_failure(const CommandRun& run) {
+  if (!run.refusal.empty()) return run.summary();
+  const std::string printed =
+      end_of_stream(std::string_view(run.output).substr(0, run.output.size() - run.errors.size()));
+  return run.without_standard_output().summary() + (printed.empty() ? "" : fmt::format("; it printed \"{}\"", printed));
+}
+
 // Every node must pass. The round has the first that does not, or the first.
 Result<TestRound> run_on_each(Steps& steps, const PlannedCommand& command, const std::vector<std::string>& nodes,
                               const document::Parameters& keys, const std::stop_token& stop) {
@@ -81,15 +100,18 @@ Result<TestRound> run_on_each(Steps& steps, const PlannedCommand& command, const
 }  // namespace
 
 TestRound judge_command(const CommandRun& run, const document::Parameters& keys) {
-  if (run.exit_code != 0) return {.judgement = Judgement::kFail, .summary = run.summary()};
+  if (run.exit_code != 0) return {.judgement = Judgement::kFail, .summary = summary_of_failure(run)};
   const std::string printed = language::trimmed_output(run.printed);
   const std::optional<double> number = run.is_cut ? std::nullopt : number_printed(printed);
   const std::string wrong = what_is_wrong(run.is_cut ? "…" + printed : printed, number, keys);
   const std::string shown = number
                                 ? printable(printed, 160)
                                 : fmt::format("\"{}\"", printable(without_random_words(printable(printed, 4096)), 160));
+  const std::string errors = wrong.empty() ? "" : end_of_stream(run.errors);
   return {.judgement = wrong.empty() ? Judgement::kPass : Judgement::kFail,
-          .summary = wrong.empty() && printed.empty() ? run.summary() : fmt::format("it printed {}{}", shown, wrong),
+          .summary = wrong.empty() && printed.empty()
+                         ? run.summary()
+                         : fmt::format("it printed {}{}{}", shown, wrong, errors.empty() ? "" : " (" + errors + ")"),
           .value = number};
 }
 
@@ -102,6 +124,7 @@ Result<std::unique_ptr<Observer>> start_command_rounds(const ObserverRequest& re
   command.retry_for = keys.get<Duration>("within").value_or(command.retry_for);
   command.is_good = [&keys](const CommandRun& run) { return judge_command(run, keys).judgement == Judgement::kPass; };
   command.may_leave_processes = false;
+  command.records_output = true;  // it is the value of the check
   const auto run = [&steps, &keys, command, name](TestRound::Stage, const std::stop_token& stop) -> Result<TestRound> {
     return run_on_each(steps, command, CHAMBER_TRY(steps.nodes_of(keys, name)), keys, stop);
   };

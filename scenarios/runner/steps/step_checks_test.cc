@@ -258,6 +258,25 @@ TEST_F(StepVerdicts, OnlyANumberOnStandardOutputMeetsALimit) {
                      "1\r\n"));
 }
 
+TEST_F(StepVerdicts, ACheckFindsItsRoundsUnderTheNameThatAStoredHistoryHas) {
+  plan("", "{command: 'PGPASSWORD=$(cat f) psql', when: end}");
+  run_.event(50'000, EventKind::kNote, std::string(kTestRoundNote) + "command PGPASSWORD=‹redacted› f) psql",
+             TestRound{.stage = TestRound::Stage::kLast, .judgement = Judgement::kFail}.text());
+  EXPECT_EQ(judged("command PGPASSWORD=$(cat f) psql").judgement, Judgement::kFail);
+}
+
+TEST_F(StepVerdicts, AFailedCheckQuotesTheEndOfBothStreams) {
+  plan("", "{command: c, prints: 1}");
+  const auto summary_of = [&](int code, const std::string& printed, const std::string& errors) {
+    const CommandRun run{.exit_code = code, .output = printed + errors, .printed = printed, .errors = errors};
+    return judge_command(run, plan_.checks.front().parameters).summary;
+  };
+  EXPECT_EQ(summary_of(22, "{\n  \"reason\": \"sealed\"\n}\n", "curl: (22) 503\n"),
+            R"(exit code 22 (curl: (22) 503); it printed "{ "reason": "sealed" }")");
+  EXPECT_THAT(summary_of(1, std::string(5000, 'x') + " the end\n", ""), testing::EndsWith("xxx the end\""));
+  EXPECT_EQ(summary_of(0, "0\n", "no such table\n"), R"(it printed 0, not "1" (no such table))");
+}
+
 TEST_F(StepVerdicts, ADifferenceThatTheQuotesHideIsNamed) {
   const std::string same(200, 'x');
   plan("", "{command: c, prints: \"a\\nb\"}, {command: c, prints: " + same + "a}");

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "fixtures/platform/commands/bounded_log.h"
 #include "fixtures/platform/commands/command_fault.h"
@@ -26,21 +27,6 @@ namespace chamber {
 namespace {
 
 constexpr Duration kBetweenTries = std::chrono::milliseconds(250);
-constexpr Duration kOwnCommandTimeout = std::chrono::seconds(30);
-
-// Short enough for a report. The log has the rest.
-std::string last_lines_of(std::string_view output) {
-  constexpr std::size_t kMostLines = 20;
-  constexpr std::size_t kMostBytes = 200;  // of a line
-  std::vector<std::string> lines;
-  output = text::trim_end(output, " \t\r\n");
-  while (!output.empty() && lines.size() < kMostLines) {
-    const std::size_t start = output.rfind('\n') + 1;
-    lines.insert(lines.begin(), printable(output.substr(start), kMostBytes));
-    output = output.substr(0, std::max<std::size_t>(start, 1) - 1);
-  }
-  return fmt::format("{}{}", output.empty() ? "" : "…\n", fmt::join(lines, "\n"));
-}
 
 // A process in the background would block on a full pipe, and die of a closed one.
 void discard_output(const std::stop_token& stop, const Fd& pipe) {
@@ -71,12 +57,6 @@ std::map<std::string, std::string> target_variables(Substrate& substrate, const 
 }
 
 }  // namespace
-
-PlannedCommand::PlannedCommand(language::Located<std::string> command, const document::Parameters& keys)
-    : text(std::move(command)),
-      timeout(keys.get<Duration>("timeout").value_or(kOwnCommandTimeout)),
-      retry_for(keys.get<Duration>("retry_for").value_or(Duration::zero())),
-      variables(language::variables_of(keys)) {}
 
 Steps::Steps(const RunRequest& request, AdministratorNode& node)
     : request_(request), operator_(node), logins_([&request] { return ask_for_logins(request.platform); }) {}
@@ -266,8 +246,6 @@ Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::str
       background_readers_.emplace_back(discard_output, std::move(pipe));
     };
   }
-  const std::string when =
-      recorder_ == nullptr ? "setup" : fmt::format("{:.3f}s", seconds(now() - recorder_->origin()));
   CommandRun done = CHAMBER_TRY(run_in_node(substrate, node, std::move(process), options));
   if (command.live != nullptr) command.live->end_try();
   if (operator_.is_aborted()) return fail(ErrorKind::kInterrupted, "the command was aborted");
@@ -279,13 +257,18 @@ Result<CommandRun> Steps::try_once(const PlannedCommand& command, const std::str
                     "Pass it on standard input, with `exec -i`.",
                     command.title, passed.secret, passed.pod));
   }
-  const std::lock_guard lock(mutex_);
-  CHAMBER_CHECK(
-      append_to_log(substrate.log_path(kOperatorNode, "steps"),
-                    fmt::format("--- {} on {}: {}: {}\n{}{}", when, node, language::start_of_command(*command.text),
-                                done.exit_code ? fmt::format("exit code {}", *done.exit_code) : "timed out",
-                                done.output, done.output.empty() || done.output.ends_with('\n') ? "" : "\n")));
   return done;
+}
+
+Result<void> Steps::log_try(const PlannedCommand& command, const std::string& node, Instant start,
+                            const CommandRun& stored) {
+  const std::string when =
+      recorder_ == nullptr ? "setup" : fmt::format("{:.3f}s", seconds(start - recorder_->origin()));
+  const std::lock_guard lock(mutex_);
+  return append_to_log(request_.platform.substrate().log_path(kOperatorNode, "steps"),
+                       fmt::format("--- {} on {}: {}: {}\n{}{}", when, node, language::start_of_command(*command.text),
+                                   stored.exit_code ? fmt::format("exit code {}", *stored.exit_code) : "timed out",
+                                   stored.output, stored.output.empty() || stored.output.ends_with('\n') ? "" : "\n"));
 }
 
 Result<CommandRun> Steps::run(const PlannedCommand& command, const std::string& node, const std::stop_token& stop,
@@ -293,25 +276,36 @@ Result<CommandRun> Steps::run(const PlannedCommand& command, const std::string& 
   const Deadline last_try = Deadline::in(command.retry_for);
   for (int count = 1;; ++count) {
     if (tries != nullptr) *tries = count;
+    const Instant start = now();
     CommandRun done = CHAMBER_TRY(try_once(command, node, stop));
     const bool is_good = command.is_good ? command.is_good(done) : done.exit_code == 0;
-    if (is_good || !done.refusal.empty() || last_try.expired() ||
-        !sleep_until(last_try.within(kBetweenTries).at(), request_.stop))
-      return done;
+    const bool is_last = is_good || !done.refusal.empty() || last_try.expired() ||
+                         !sleep_until(last_try.within(kBetweenTries).at(), request_.stop);
+    CHAMBER_CHECK(log_try(command, node, start, command.stored_part(done, is_last)));
+    if (is_last) return done;
   }
 }
 
 Result<CommandRun> Steps::run_noted(PlannedCommand command, StepNote note, const std::stop_token& stop) {
-  const auto tell = [&](const std::string& text) { request_.progress(note.fault ? "step" : "setup", text); };
+  const char* const subject = note.fault ? "step" : "setup";
+  const auto tell = [&](const std::string& text) { request_.progress(subject, text); };
   const std::string name = (note.is_undo ? "the undo of " : "") + note.step;
   const std::string text = language::start_of_command(*command.text);
   tell(fmt::format("{}: started{}{}", name, note.node == kOperatorNode ? "" : " on " + note.node,
                    text == name ? "" : ": " + text));
-  LiveOutput live([&](const std::string& line) { tell("| " + line); },
-                  [&](const std::string& line) {
-                    if (recorder_ != nullptr)
-                      recorder_->event(EventKind::kNote, std::string(kStepOutputNote) + note.title(), line);
-                  });
+  const auto record = [&](const std::string& line, Instant at) {
+    if (recorder_ != nullptr) recorder_->event(EventKind::kNote, std::string(kStepOutputNote) + note.title(), line, at);
+  };
+  const auto may_store = [&](bool is_error) { return is_error || command.records_output; };
+  std::vector<std::pair<Instant, std::string>> held_back;  // until it is known whether the step fails
+  LiveOutput live(
+      [&](const std::string& line, bool is_error) {
+        request_.progress(may_store(is_error) ? subject : kUnstoredOutput, "| " + line);
+      },
+      [&](const std::string& line, bool is_error) {
+        if (may_store(is_error)) return record(line, now());
+        held_back.emplace_back(now(), line);
+      });
   command.live = &live;
   command.title = "The step " + document::quote(name);
   const std::stop_callback on_stop(request_.stop, [&] {
@@ -321,8 +315,12 @@ Result<CommandRun> Steps::run_noted(PlannedCommand command, StepNote note, const
   CommandRun done = CHAMBER_TRY(run(command, note.node, stop, &note.tries));
   note.took = now() - note.start;
   note.exit_code = done.exit_code;
-  note.summary = done.summary() + (done.exit_code ? "" : "; the limit is " + human(command.timeout));
-  note.output = last_lines_of(done.output);
+  const CommandRun stored = command.stored_part(done);
+  note.summary = stored.summary() + (done.exit_code ? "" : "; the limit is " + human(command.timeout));
+  note.output = last_lines_of(stored.output);
+  if (!note.has_succeeded()) {
+    for (const auto& [at, line] : held_back) record(line, at);
+  }
   if (recorder_ != nullptr) recorder_->event(EventKind::kNote, kStepNote, note.text(), note.start);
   const std::lock_guard lock(mutex_);
   if (!note.fault) request_.progress("setup", fmt::format("{}: {}", note.step, note.summary));
@@ -361,6 +359,7 @@ std::unique_ptr<Fault> Steps::make_step(std::size_t index, const std::vector<std
     if (made.key == "proof") {
       planned.retry_for = {};
       planned.may_leave_processes = false;
+      planned.is_proof = true;
       made.run = [this, planned](const std::string& node, const std::stop_token& stop) -> Result<CommandRun> {
         CommandRun done = CHAMBER_TRY(run(planned, node, stop));
         if (done.refusal.empty()) return done;

@@ -10,29 +10,14 @@
 #include <vector>
 
 #include "fixtures/platform/commands/command_run.h"
-#include "fixtures/platform/commands/live_output.h"
 #include "fixtures/platform/operator/operator.h"
 #include "harness/check/steps/step_notes.h"
 #include "scenarios/runner/runner.h"
 #include "scenarios/runner/steps/login_watch.h"
+#include "scenarios/runner/steps/planned_command.h"
 #include "scenarios/runner/steps/step_claims.h"
 
 namespace chamber {
-
-// A command of the plan, with the keys that say how it runs.
-struct PlannedCommand {
-  PlannedCommand(language::Located<std::string> command, const document::Parameters& keys);
-
-  language::Located<std::string> text;
-  Duration timeout;
-  Duration retry_for;
-  std::map<std::string, std::string> variables = {};
-  // Whether a try needs no other. Null: its exit code is 0.
-  std::function<bool(const CommandRun&)> is_good = nullptr;
-  bool may_leave_processes = true;  // in the background, until the run ends
-  LiveOutput* live = nullptr;
-  std::string title = "A command";
-};
 
 // Any thread, unless a function says otherwise.
 class Steps {
@@ -86,6 +71,7 @@ class Steps {
   Result<std::string> script_of(const std::string& program);
   Result<ProcessSpec> process_for(const PlannedCommand& command, const std::string& node);
   Result<CommandRun> try_once(const PlannedCommand& command, const std::string& node, const std::stop_token& stop);
+  Result<void> log_try(const PlannedCommand& command, const std::string& node, Instant start, const CommandRun& stored);
   // run(), with `note` completed and recorded.
   Result<CommandRun> run_noted(PlannedCommand command, StepNote note, const std::stop_token& stop);
   [[nodiscard]] std::vector<std::string> stopped_among(std::vector<std::string> nodes) const;
