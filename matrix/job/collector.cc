@@ -100,12 +100,13 @@ Result<void> Collector::take_line(int number, const Frame& frame) {
 }
 
 Result<void> Collector::take_entry(Shard& shard, const Frame& entry) {
+  if (entry.flag("interrupted")) return {};
   const bool begins = entry.head.contains("begin");
   const std::string id = entry.text(begins ? "begin" : "end");
   const auto test = shard.cases.find(id);
   if (test == shard.cases.end()) return fail(ErrorKind::kSystem, "{} is no case of the shard", document::quote(id));
   CaseHistory& history = shard.history[id];
-  if (is_settled(history.attempts, plan_.retries)) return fail(ErrorKind::kSystem, "{} already has its verdict", id);
+  if (survives_resume(history.attempts, plan_.retries)) return fail(ErrorKind::kSystem, "{} already has its verdict", id);
   if (begins) {
     ++history.cut_short;
     history.begun = static_cast<int>(entry.number("attempt"));

@@ -80,7 +80,9 @@ Result<void> Journal::note(const nlohmann::json& entry, const fs::path& path) {
       CaseHistory& test = cases_[entry["end"].get<std::string>()];
       test.attempts.push_back(CHAMBER_TRY(attempt_from_json(entry.at("attempt"), path.string())));
       --test.cut_short;
+      earlier_s_ += test.attempts.back().seconds;  // journals before 0.11.0 have nothing better
     }
+    earlier_s_ = entry.value("elapsed_s", earlier_s_);
     return {};
   } catch (const nlohmann::json::exception& problem) {
     return fail(ErrorKind::kInput, "{}: {}", path.string(), problem.what());
@@ -122,7 +124,11 @@ Result<void> Journal::begin(const std::string& test, int attempt) {
 }
 
 Result<void> Journal::end(const std::string& test, const Attempt& attempt) {
-  return append({{"end", test}, {"attempt", to_json(attempt)}});
+  return append({{"end", test}, {"attempt", to_json(attempt)}, {"elapsed_s", elapsed_s()}});
+}
+
+Result<void> Journal::interrupt() {
+  return append({{"interrupted", true}, {"elapsed_s", elapsed_s()}});
 }
 
 }  // namespace chamber::matrix

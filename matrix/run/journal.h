@@ -4,7 +4,8 @@
 //
 //   {"matrix": name, "digest": digest, "shard": n, "of": n}
 //   {"begin": case, "attempt": n}
-//   {"end": case, "attempt": {…}}                 as in chamber-matrix/1
+//   {"end": case, "attempt": {…}, "elapsed_s": s}    the attempt as in chamber-matrix/1
+//   {"interrupted": true, "elapsed_s": s}
 #pragma once
 
 #include <filesystem>
@@ -15,6 +16,7 @@
 #include "harness/base/fd.h"
 #include "harness/base/result.h"
 #include "matrix/result.h"
+#include "harness/base/clock.h"
 
 namespace chamber::matrix {
 
@@ -46,6 +48,10 @@ class Journal {
 
   Result<void> begin(const std::string& test, int attempt);
   Result<void> end(const std::string& test, const Attempt& attempt);
+  Result<void> interrupt();
+
+  // The time that this command and the earlier ones have spent on the matrix.
+  [[nodiscard]] double elapsed_s() const { return earlier_s_ + seconds(now() - opened_); }
 
  private:
   Journal(Fd lock, Fd file) : lock_(std::move(lock)), file_(std::move(file)) {}
@@ -56,6 +62,8 @@ class Journal {
   Fd lock_;
   Fd file_;
   std::map<std::string, CaseHistory> cases_;
+  double earlier_s_ = 0;
+  Instant opened_ = now();
 };
 
 }  // namespace chamber::matrix

@@ -51,7 +51,6 @@ class Runner {
     const JournalHead head{plan_.matrix, plan_.digest(), options_.shard, options_.of};
     journal_ = std::make_unique<Journal>(CHAMBER_TRY(Journal::open(options_.folder, head, options_.resume)));
     mine_ = shard_cases(plan_, options_.shard, options_.of);
-    begin_ = now();
     started_ = wall_time_utc();
     if (options_.resume) CHAMBER_CHECK(clean_up(options_.folder / kShared));
     std::map<std::string, Job> shared;
@@ -65,6 +64,7 @@ class Runner {
       end_what_must();
     }
     CHAMBER_CHECK(clean_up(options_.folder / kShared));
+    if (interrupted_) CHAMBER_CHECK(journal_->interrupt());
     return conclude();
   }
 
@@ -83,7 +83,7 @@ class Runner {
       state.interrupted = known->second.cut_short;
       if (known->second.cut_short > 0) CHAMBER_CHECK(clean_up(folder_of(test)));
     }
-    if (is_done(state)) {
+    if (survives_resume(state.attempts, plan_.retries)) {
       count(state);
       return {};
     }
@@ -389,7 +389,7 @@ class Runner {
     all.shard = options_.shard;
     all.of = options_.of;
     all.started = started_;
-    all.wall_s = seconds(now() - begin_);
+    all.wall_s = journal_->elapsed_s();
     all.jobs = most_;
     all.host = {options_.machine.cpus, options_.machine.memory_mib};
     for (const std::size_t test : mine_) all.cases.push_back(result(test));
@@ -407,7 +407,6 @@ class Runner {
   std::vector<std::size_t> mine_;
   std::map<std::size_t, State> states_;
   std::vector<Lane> lanes_;
-  Instant begin_{};
   Instant last_look_{};
   std::string started_;
   std::size_t done_ = 0;
@@ -427,6 +426,10 @@ bool is_settled(const std::vector<Attempt>& attempts, std::int64_t retries) {
   const bool is_uncaught = last.facts.broken_on_purpose && last.status == Status::kFailed;
   return is_expected(status_of(attempts)) || !last.facts.violations.empty() || is_uncaught ||
          static_cast<std::int64_t>(attempts.size()) > retries;
+}
+
+bool survives_resume(const std::vector<Attempt>& attempts, std::int64_t retries) {
+  return is_settled(attempts, retries) && status_of(attempts) != Status::kError;
 }
 
 Result<MatrixResult> run(const Plan& plan, const RunOptions& options, Watcher& watcher) {

@@ -68,6 +68,8 @@ struct RunOptions {
 
 // True when a case is not run again after these attempts.
 [[nodiscard]] bool is_settled(const std::vector<Attempt>& attempts, std::int64_t retries);
+// Whether --resume leaves the case alone. An error, such as a full disk, is no verdict, so that case runs again.
+[[nodiscard]] bool survives_resume(const std::vector<Attempt>& attempts, std::int64_t retries);
 
 // From one thread, which must live until it returns. kInput when the folder is of another plan or in use. A result that
 // is `interrupted` is not whole; --resume goes on.

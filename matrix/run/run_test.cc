@@ -83,6 +83,7 @@ case $what in
   quotes) echo 'chamber: not run: a command printed this' >&2; exit 3 ;;
   lies) finish fail 0 ;;
   flaky) if [ -e "$here/second-$id" ]; then finish pass 0; fi; : > "$here/second-$id"; finish fail 1 ;;
+  full) if [ -e "$here/second-$id" ]; then finish pass 0; fi; : > "$here/second-$id"; exit 3 ;;
   slow) exec sleep 60 ;;
 esac
 )";
@@ -302,6 +303,21 @@ TEST_F(MatrixRun, GoesOnWhereItWas) {
   const auto other = run(plan_, again, watcher_);
   ASSERT_FALSE(other.ok());
   EXPECT_THAT(other.error().message(), HasSubstr("belongs to shard 1/1 of matrix m"));
+}
+
+TEST_F(MatrixRun, ResumingRepeatsAnErrorAndAddsUpTheTime) {
+  add("a", "full");
+  add("b", "doubt");
+  const MatrixResult first = go(options());
+  EXPECT_EQ(first.exit_code(), 3);
+  RunOptions again = options();
+  again.resume = true;
+  const MatrixResult second = go(again);
+  EXPECT_EQ(second.cases[0].status, Status::kPassed);
+  EXPECT_EQ(second.cases[1].attempts.size(), 1U);
+  const MatrixResult third = go(again);
+  EXPECT_EQ(ran().size(), 3U);
+  EXPECT_GE(third.wall_s, third.cases[0].seconds()) << "it ran nothing, and has the time of the commands before it";
 }
 
 TEST_F(MatrixRun, AnAttemptThatWasCutShortCountsForNothing) {
