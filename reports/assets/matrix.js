@@ -8,13 +8,13 @@ window.addEventListener("error", (event) => {
 const data = JSON.parse(document.getElementById("data").textContent);
 const axes = data.axes;
 const page = 200; // cells of the list that are made at once
-// In the order of matrix::Status; a flake is told apart on this page only.
+// In the order of matrix::Status; a flake and a measured case have passed, and are labels for people.
 const kinds = [
   { word: "passed", sign: "✓" }, { word: "failed", sign: "✗" }, { word: "inconclusive", sign: "?" },
   { word: "error", sign: "!" }, { word: "not run", sign: "–" }, { word: "known defect", sign: "×" },
-  { word: "flaky", sign: "~" },
+  { word: "flaky", sign: "~" }, { word: "measured", sign: "≈" },
 ];
-const worstFirst = [1, 3, 2, 4, 5, 6, 0];
+const worstFirst = [1, 3, 2, 4, 5, 6, 7, 0];
 
 const cells = data.cells.map((row) => {
   const at = axes.length;
@@ -143,7 +143,7 @@ function drawList(chosen) {
   const order = [...chosen].sort((a, b) => worstFirst.indexOf(a.kind) - worstFirst.indexOf(b.kind));
   const rows = order.slice(0, view.shown).map((cell) => {
     const kind = kinds[cell.kind];
-    const style = cell.kind === 0 ? "pass" : cell.kind === 1 || cell.kind === 3 ? "fail" : "inconclusive";
+    const style = cell.kind === 0 || cell.kind === 7 ? "pass" : cell.kind === 1 || cell.kind === 3 ? "fail" : "inconclusive";
     const name = cell.link ? element("a", { href: cell.link }, cell.name) : cell.name;
     const attempts = cell.attempts > 1 ? `${cell.attempts} attempts` : "";
     return element("tr", {}, element("td", { class: `status ${style}` }, `${kind.sign} ${kind.word}`),

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "reports/matrix/case_names.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -41,7 +42,7 @@ bool add_impacts(Document& document, const matrix::MatrixResult& result, std::si
   document.table({"Failure", "What clients saw", "Downtime", "Data lost", "What to change"});
   for (const matrix::CaseResult* const test : std::span(cases).first(std::min(cases.size(), most_rows))) {
     const matrix::Impact& impact = *test->telling()->facts.impact;
-    Phrase title(fmt::format("{}: {}", to_string(test->status), impact_title(*test, axes)),
+    Phrase title(fmt::format("{}: {}", status_label(*test), impact_title(*test, axes)),
                  test->status == Status::kPassed   ? Phrase::kPass
                  : test->status == Status::kFailed ? Phrase::kFail
                                                    : Phrase::kDoubt);

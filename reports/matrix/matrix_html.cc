@@ -15,6 +15,7 @@
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/run/html_parts.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -28,6 +29,7 @@ using nlohmann::json;
 constexpr std::size_t kMostOnPage = 100;  // on the page; the list of cases has the rest
 constexpr std::size_t kCasesOfGroup = 6;  // named with it
 constexpr std::size_t kMostWhy = 160;     // bytes of one case's reason
+constexpr int kMeasuredOnPage = 7;  // its place among the script's kinds
 
 // As the verdict's classes know them.
 std::string_view style_of(Status status) {
@@ -143,7 +145,7 @@ std::string data_of(const MatrixResult& result, const CaseNames& names) {
     json row = json::array();
     for (std::size_t i = 0; i < test.values.size(); ++i) row.push_back(values[i].index(test.values[i]));
     const Attempt* const telling = test.telling();
-    row.push_back(static_cast<int>(test.status));
+    row.push_back(is_only_measured(test) && !test.flaky() ? kMeasuredOnPage : static_cast<int>(test.status));
     row.push_back(test.attempts.size());
     row.push_back(std::round(test.seconds() * 10) / 10);
     row.push_back(test.id);
@@ -171,7 +173,7 @@ std::string data_of(const MatrixResult& result, const CaseNames& names) {
 
 std::string render_matrix_html(const MatrixResult& result) {
   const CaseNames names(result);
-  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), result.verdict()),
+  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), is_only_measured(result) ? "measured" : result.verdict()),
                   .style = kMatrixStyle,
                   .style_sha256 = kMatrixStyleSha256,
                   .script = kMatrixScript,

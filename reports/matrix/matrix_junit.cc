@@ -2,6 +2,7 @@
 #include "reports/format/figures.h"
 #include "reports/format/junit_file.h"
 #include "reports/matrix/matrix_report.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -56,6 +57,7 @@ std::string output(const CaseResult& test, const std::filesystem::path& folder) 
   std::string text =
       fmt::format("{}, {}{}{}\n", test.required ? "required" : "not required", plural(test.attempts.size(), "attempt"),
                   test.flaky() ? ", flaky" : "", stand_in_suffix(matrix::stand_ins_of({test})));
+  if (is_only_measured(test)) text += fmt::format("{}\n", kMeasuredReason);
   for (const std::string& line : test.overridden) text += line + "\n";
   const Attempt* const telling = test.telling();
   if (telling != nullptr) {

@@ -11,6 +11,7 @@
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
 #include "reports/tested/tested.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -38,7 +39,7 @@ void add_map(Document& document, const MatrixResult& result) {
   if (axes.back() + 1 == result.axes.size()) std::ranges::reverse(axes);
   std::vector<std::string> rows;
   std::vector<std::string> columns;
-  std::map<std::pair<std::string, std::string>, std::array<std::uint64_t, matrix::kStatuses>> counts;
+  std::map<std::pair<std::string, std::string>, std::map<std::pair<Status, bool>, std::uint64_t>> counts;
   const auto add = [](std::vector<std::string>& names, const std::string& name) {
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   };
@@ -47,7 +48,7 @@ void add_map(Document& document, const MatrixResult& result) {
     const std::string column = axes.size() > 1 ? test.values[axes.back()] : "cases";
     add(rows, row);
     add(columns, column);
-    ++counts[{row, column}].at(static_cast<std::size_t>(test.status));
+    ++counts[{row, column}][{test.status, is_only_measured(test)}];
   }
   const std::string corner = result.axes[axes.front()] + (axes.size() > 1 ? " / " + result.axes[axes.back()] : "");
   std::vector<Lines> heads{corner};
@@ -57,8 +58,9 @@ void add_map(Document& document, const MatrixResult& result) {
     std::vector<Lines> cells{row};
     for (const std::string& column : columns) {
       std::vector<std::string> each;
-      for (const auto& [status, count] : std::views::enumerate(counts[{row, column}])) {
-        if (count > 0) each.push_back(fmt::format("{} {}", sign(static_cast<Status>(status)), count));
+      for (const auto& [kind, count] : counts[{row, column}]) {
+        const auto [status, is_measured] = kind;
+        each.push_back(fmt::format("{} {}{}", sign(status), count, is_measured ? " measured" : ""));
       }
       cells.emplace_back(fmt::format("{}", fmt::join(each, " ")));
     }
@@ -87,15 +89,20 @@ void add_causes(Document& document, const MatrixResult& result, const CaseNames&
 
 }  // namespace
 
-void add_matrix_verdict(Document& document, const MatrixResult& result) {
+void add_verdict_of_matrix(Document& document, const MatrixResult& result, const std::string& headline,
+                           const std::string& subject) {
   const int code = result.exit_code();
-  std::string word(result.is_measurement && code == 0 ? "measured" : result.verdict());
+  std::string word(is_only_measured(result) ? "measured" : result.verdict());
   word.front() = text::upper(word).front();
   document.verdict(code == 0                ? Judgement::kPass
                    : code == 1 || code == 3 ? Judgement::kFail
                                             : Judgement::kInconclusive,
-                   word, fmt::format("{}, in {}.", cases_text(result), seconds_text(result.wall_s)),
-                   "matrix " + result.matrix + stand_in_suffix(matrix::stand_ins_of(result.cases)));
+                   word, headline, subject);
+}
+
+void add_matrix_verdict(Document& document, const MatrixResult& result) {
+  add_verdict_of_matrix(document, result, fmt::format("{}, in {}.", cases_text(result), seconds_text(result.wall_s)),
+                        "matrix " + result.matrix + stand_in_suffix(matrix::stand_ins_of(result.cases)));
   if (result.of > 1) document.notice(fmt::format("This is only shard {} of {}.", result.shard, result.of));
 }
 

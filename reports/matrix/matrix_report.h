@@ -43,6 +43,10 @@ struct CauseGroup {
 // "112 of 120 cases passed, 3 failed, 5 were not run; 2 flakes", and the stand-ins that ran.
 [[nodiscard]] std::string cases_text(const matrix::MatrixResult& result);
 
+// The matrix's verdict in a word, with another report's headline.
+void add_verdict_of_matrix(Document& document, const matrix::MatrixResult& result, const std::string& headline,
+                           const std::string& subject);
+
 // The sections that the page and the summary share.
 void add_matrix_verdict(Document& document, const matrix::MatrixResult& result);
 void add_matrix_notes(Document& document, const matrix::MatrixResult& result, const CaseNames& names);

@@ -8,6 +8,7 @@
 #include "matrix/digest.h"
 #include "matrix/run/outcome.h"
 #include "reports/gate/versions.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber::results {
 namespace {
@@ -27,7 +28,7 @@ KeptRun run_of(const Attempt& attempt, const std::string& scenario, const std::s
   run.case_id = run.id;
   run.started = attempt.started;
   run.status = to_string(attempt.status);
-  run.why = attempt.why;
+  run.why = is_only_measured(attempt) ? std::string(kMeasuredReason) : attempt.why;
   run.release = release;
   run.versions = versions_line(attempt.facts.engines);
   run.bring_up_s = attempt.facts.bring_up_s;

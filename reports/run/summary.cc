@@ -14,6 +14,7 @@
 #include "reports/run/sections.h"
 #include "reports/run/stand_in.h"
 #include "reports/tested/tested.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -21,6 +22,11 @@ namespace {
 Phrase judgement_phrase(const CheckResult& result) {
   if (!result.not_enforced.empty()) return {"not enforced", Judgement::kInconclusive};
   return {std::string(to_string(result.judgement)), result.judgement};
+}
+
+std::string verdict_suffix(const Report& report, Judgement judgement) {
+  if (judgement == Judgement::kPass) return has_unlimited_outage(report.verdict, report.timeline) ? " (measured)" : "";
+  return known_defect_of(report).empty() ? "" : " (known defect)";
 }
 
 // `told` is the answer, which a brief report does not repeat.
@@ -74,8 +80,8 @@ void add_answer(Document& document, const std::string& word_suffix, const std::s
 void add_first_screen(Document& document, const Report& report, bool is_brief) {
   const RunRecord& record = report.record;
   document.notice({{needs_person(report.verdict), Judgement::kFail}});
-  add_answer(document, known_defect_of(report).empty() ? "" : " (known defect)", record.scenario.name,
-             conclude(report).judgement, answer_of(report));
+  const Judgement judgement = conclude(report).judgement;
+  add_answer(document, verdict_suffix(report, judgement), record.scenario.name, judgement, answer_of(report));
   for (const DefectFinding& finding : defect_findings(report)) document.notice(finding.text);
   for (const std::string& component : stand_ins(record)) {
     const std::string source = source_of_stand_in(record, component);
@@ -110,7 +116,7 @@ std::string verdict_table(const Report& report, const TableOptions& options) {
   const TerminalStyle style{options.colour, options.width};
   // The answer may have left the screen.
   if (std::ranges::count(to_terminal(document, style), '\n') >= kScreenLines)
-    add_answer(document, "", "", judgement, {headline, {}, ""});
+    add_answer(document, verdict_suffix(report, judgement), "", judgement, {headline, {}, ""});
   return to_terminal(document, style);
 }
 

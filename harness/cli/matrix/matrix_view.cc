@@ -9,6 +9,7 @@
 #include "harness/base/utf8.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
+#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {
@@ -91,7 +92,7 @@ void MatrixView::ended(const matrix::CaseResult& test) {
   const matrix::Attempt* const telling = test.telling();
   const std::string& reason = telling == nullptr ? test.why : telling->why;
   const std::string why = reason.empty() ? "" : ": " + escape_terminal(reason);
-  const std::string word = test.flaky() ? "flaky" : std::string(to_string(test.status));
+  const std::string word = test.flaky() ? "flaky" : std::string(status_label(test));
   const bool colours = style_ == ProgressStyle::kTerminal;
   line(fmt::format("{}{:13}{} {} ({}){}", colours ? colour(test.status) : "", word, colours ? "\x1b[0m" : "",
                    names_.of(test.id), seconds_text(test.seconds()), why));
