@@ -69,6 +69,7 @@ constexpr auto kCheckKinds = [] {
        kStuckClient, kCheckRejoin},
       {"served_again", kRetryable | kJudgesPrefix, kDown, "{0} did not come back in time: {1}", kStuckClient,
        kCheckRejoin},
+      {"self_heals", kRetryable, kDown, "{0} did not return by itself: {1}", kStuckClient, kCheckRejoin},
       {"recovery", kRetryable, kDown, "{0} did not recover in time: {1}", "", kCheckRejoin},
       {"availability", kRetryable | kJudgesPrefix, kErrors, "Too many requests of {0} failed: {1}", "", kCheckErrors},
       {"errors", kRetryable | kJudgesPrefix, kErrors, "{0} returned errors that the scenario forbids: {1}", "",

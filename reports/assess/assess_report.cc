@@ -10,6 +10,7 @@
 #include "harness/base/whole_file.h"
 #include "reports/format/figures.h"
 #include "reports/format/html_page.h"
+#include "reports/matrix/matrix_report.h"
 
 namespace chamber {
 namespace {
@@ -139,18 +140,12 @@ void add_next_steps(Document& document, const Assessment& all) {
 }  // namespace
 
 Document assessment_document(const Assessment& assessment, bool is_brief) {
-  const int code = assessment_exit_code(assessment.outcomes);
   const auto ran = std::ranges::count(assessment.outcomes, "", &FailureOutcome::no_verdict);
   Document document;
-  document.verdict(
-      code == 0   ? Judgement::kPass
-      : code == 1 ? Judgement::kFail
-                  : Judgement::kInconclusive,
-      code == 0   ? "Measured"
-      : code == 1 ? "Fail"
-                  : "Incomplete",
+  add_verdict_of_matrix(
+      document, assessment.result,
       fmt::format("{} from {} of {}, in {}.", plural(ranked_findings(assessment.outcomes).size(), "finding"), ran,
-                  plural(assessment.outcomes.size(), "failure"), seconds_text(assessment.wall_s)),
+                  plural(assessment.outcomes.size(), "failure"), seconds_text(assessment.result.wall_s)),
       "assessment");
   add_findings(document, assessment, is_brief);
   add_outcomes(document, assessment.outcomes);
@@ -165,7 +160,9 @@ Document assessment_document(const Assessment& assessment, bool is_brief) {
 }
 
 std::string render_assessment_json(const Assessment& assessment) {
-  nlohmann::json all{{"findings", nlohmann::json::array()},
+  nlohmann::json all{{"verdict", assessment.result.verdict()},
+                     {"exit_code", assessment.result.exit_code()},
+                     {"findings", nlohmann::json::array()},
                      {"failures", nlohmann::json::array()},
                      {"not_tested", assessment.not_tested}};
   const auto or_null = [](const auto& value) { return value ? nlohmann::json(*value) : nlohmann::json(); };

@@ -3,13 +3,14 @@
 
 #include "reports/assess/findings.h"
 #include "reports/tested/tested.h"
+#include "matrix/result.h"
 
 namespace chamber {
 
 struct Assessment {
   std::vector<FailureOutcome> outcomes;
   WhatWasTested tested;
-  double wall_s = 0;
+  matrix::MatrixResult result;  // it alone has the verdict
   std::vector<std::string> not_tested = {};
   std::vector<matrix::CandidateFix> fixes = {};  // that could be tried
   std::optional<std::vector<FixTrial>> trials = {};

@@ -14,6 +14,7 @@
 #include "reports/outage/parts.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/report.h"
+#include "harness/check/recovery/self_heals.h"
 
 namespace chamber {
 namespace {
@@ -39,6 +40,7 @@ class RunAssessor {
     if (workload_ != nullptr) measure();
     add_losses();
     add_failed_checks();
+    add_failover_at_stall();
     if (outage_ != nullptr && outcome_.no_verdict.empty()) add_outage();
   }
 
@@ -53,7 +55,6 @@ class RunAssessor {
     outcome_.down_s = down.seconds;
     outcome_.lost = down.lost_writes;
     if (workload_->latency) outcome_.median_ms = workload_->latency->p50;
-    stayed_down_ = !down.ended ? "it had not returned when the load ended" : down.at_least_because;
     // A stall is meant to end by itself.
     const bool is_stall =
         std::ranges::any_of(report_.verdict.results, [](const auto& one) { return one.is("roles_kept"); });
@@ -61,8 +62,8 @@ class RunAssessor {
       return outage_ != nullptr && fault.end_s && outage_->start_s < *fault.end_s &&
              std::ranges::contains(outage_->parts, OutagePhase::kFault, &OutagePart::phase);
     };
-    outcome_.is_lower_bound =
-        !stayed_down_.empty() || (!is_stall && std::ranges::any_of(report_.timeline.faults, ended_it));
+    outcome_.is_lower_bound = !down.ended || !down.at_least_because.empty() ||
+                              (!is_stall && std::ranges::any_of(report_.timeline.faults, ended_it));
     if (report_.alert_rules.empty() || report_.timeline.faults.empty()) return;
     // An alert that fired before the failure says nothing about it.
     const double from_s = report_.timeline.faults.front().start_s;
@@ -94,20 +95,22 @@ class RunAssessor {
 
   void add_failed_checks() {
     const std::string defect = known_defect_of(report_);
-    for (const Symptom& symptom : symptoms_of(report_.verdict)) {
+    const std::vector<Symptom> symptoms = symptoms_of(report_.verdict);
+    stayed_down_ = std::ranges::any_of(symptoms, [](const Symptom& one) { return one.check->is(kSelfHeals); });
+    for (const Symptom& symptom : symptoms) {
       if (symptom.kind == ViolationClass::kLost && !losses_of(report_.verdict).empty()) continue;
-      if (symptom.check->is(kEventsSeenCheck) && !stayed_down_.empty()) continue;
-      if (symptom.check->is("roles_kept")) {
-        add(FindingKind::kStall, 1,
-            fmt::format("That caused a failover, with an outage of {}.", seconds_text(outcome_.down_s.value_or(0))));
-        continue;
-      }
+      if (symptom.check->is(kEventsSeenCheck) && stayed_down_) continue;
       const FindingKind kind = symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown;
-      add(kind, 0, symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
+      add(kind, symptom.check->is(kSelfHeals) ? outcome_.down_s.value_or(0) : 0,
+          symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
     }
-    // Such as a secret in a log.
-    if (attempt_.status == matrix::Status::kFailed && outcome_.findings.empty() && stayed_down_.empty())
-      add(FindingKind::kStayedDown, 0, as_sentence("The run failed: " + attempt_.why));
+  }
+
+  void add_failover_at_stall() {
+    const auto saw_it = [](const CheckResult& check) { return check.is("roles_kept") && check.would_fail(); };
+    if (std::ranges::none_of(report_.verdict.results, saw_it)) return;
+    add(FindingKind::kStall, 1,
+        fmt::format("That caused a failover, with an outage of {}.", seconds_text(outcome_.down_s.value_or(0))));
   }
 
   void add_outage() {
@@ -119,11 +122,7 @@ class RunAssessor {
                        .text,
                    missing_series_note(report_.alert_rules));
     }
-    if (!stayed_down_.empty()) {
-      add(FindingKind::kStayedDown, length_s, as_sentence("The service did not return by itself: " + stayed_down_));
-      return;
-    }
-    if (length_s < kLeastOutageS || std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
+    if (stayed_down_ || length_s < kLeastOutageS || std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
     std::string text = fmt::format("{} for {}",
                                    outage_->only_slow       ? "Requests were slow"
@@ -144,7 +143,7 @@ class RunAssessor {
   const WorkloadTimeline* workload_;
   const OutageSpan* outage_ = nullptr;
   bool is_unnoticed_ = false;  // there are rules, and none fired before the outage had ended
-  std::string stayed_down_;    // why it counts as that
+  bool stayed_down_ = false;   // `self_heals` failed
 };
 
 bool is_grave(const AssessFinding& finding) {
@@ -171,8 +170,13 @@ std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, cons
     outcome.link = attempt->link();
     const Result<Report> report = load_report(folder / attempt->folder);
     if (report) RunAssessor(*report, *attempt, outcome).assess();
-    if (!report && outcome.no_verdict.empty())
+    // Such as a failed clean-up, or a server that did not come up.
+    if (test.fails_matrix() && std::ranges::none_of(outcome.findings, is_grave)) {
+      outcome.findings.emplace_back(FindingKind::kStayedDown, name,
+                                    outcome.about + " " + as_sentence("The run failed: " + attempt->why));
+    } else if (!report && outcome.no_verdict.empty()) {
       outcome.no_verdict = attempt->why.empty() ? report.error().message() : attempt->why;
+    }
   }
   std::ranges::stable_sort(all, {}, &FailureOutcome::failure);
   return all;
@@ -190,12 +194,6 @@ std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& ou
     return !cause.empty() && !seen.emplace(one.kind, cause).second;
   });
   return all;
-}
-
-int assessment_exit_code(const std::vector<FailureOutcome>& outcomes) {
-  if (std::ranges::any_of(ranked_findings(outcomes), is_grave)) return 1;
-  const auto has_verdict = [](const FailureOutcome& one) { return one.no_verdict.empty(); };
-  return !outcomes.empty() && std::ranges::all_of(outcomes, has_verdict) ? 0 : 4;
 }
 
 bool is_for(const matrix::CandidateFix& fix, const AssessFinding& finding) {

@@ -48,9 +48,6 @@ struct FailureOutcome {
 // The gravest first. Of those with one kind and one setting, only the largest stays.
 [[nodiscard]] std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes);
 
-// 1 for data that no RPO covers and for a service that stayed down, else 4 if a failure has no verdict, else 0.
-[[nodiscard]] int assessment_exit_code(const std::vector<FailureOutcome>& outcomes);
-
 struct FixTrial {
   matrix::CandidateFix fix;
   AssessFinding finding;

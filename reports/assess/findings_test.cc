@@ -3,7 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "reports/assess/assess_report.h"
+#include "reports/matrix/test_matrices.h"
 
 namespace chamber {
 namespace {
@@ -27,16 +30,24 @@ TEST(Assessments, RankByKindThenBySizeAndNameASettingOnce) {
   EXPECT_EQ(order, "dcbe");
 }
 
-TEST(Assessments, FailOnlyForDataAndForAServiceThatStaysDown) {
-  std::vector<FailureOutcome> all{outcome_with("a", Found::kStall, 1), outcome_with("b", Found::kData, 2)};
-  EXPECT_EQ(assessment_exit_code(all), 1);
-  all[1].findings[0].is_accepted = true;
-  EXPECT_EQ(assessment_exit_code(all), 0);
-  all[0].no_verdict = "inconclusive";
-  EXPECT_EQ(assessment_exit_code(all), 4);
-  all.push_back(outcome_with("c", Found::kStayedDown, 90));
-  EXPECT_EQ(assessment_exit_code(all), 1);
-  EXPECT_EQ(assessment_exit_code({}), 4);
+TEST(Assessments, HaveTheVerdictOfTheirMatrixWhateverTheyFound) {
+  using enum matrix::Status;
+  for (const auto& [status, word] : {std::pair(kPassed, "PASS: "), std::pair(kFailed, "FAIL: "),
+                                     std::pair(kInconclusive, "INCONCLUSIVE: "), std::pair(kError, "ERROR: ")}) {
+    Assessment all{.outcomes = {outcome_with("a", Found::kStall, 1)}, .tested = {}, .result = test_matrix(1)};
+    set_status(all.result.cases.front(), status);
+    EXPECT_THAT(to_terminal(assessment_document(all, true)), testing::StartsWith(word));
+    EXPECT_EQ(nlohmann::json::parse(render_assessment_json(all)).at("exit_code"), all.result.exit_code());
+  }
+}
+
+TEST(Assessments, NameAFailureThatLeftNoReport) {
+  matrix::MatrixResult result = test_matrix(1);
+  result.cases.resize(1);
+  set_status(result.cases.front(), matrix::Status::kFailed);
+  const std::vector<AssessFinding> found = ranked_findings(outcomes_of(result, "/no/such/directory"));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_THAT(found.front().text, testing::HasSubstr("The run failed: linearizable vault.register"));
 }
 
 TEST(Assessments, RecommendOnlyWhatWasBetterInEveryRun) {
@@ -52,6 +63,7 @@ TEST(Assessments, RecommendOnlyWhatWasBetterInEveryRun) {
   EXPECT_TRUE(trial.is_recommended());
   const Assessment shown{.outcomes = runs({30}),
                          .tested = {},
+                         .result = {},
                          .trials = {{trial}},
                          .places = {{"stack.postgres.ttl", "p.yml:9:5"}},
                          .files = {{"patroni", "p.yml"}}};

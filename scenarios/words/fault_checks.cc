@@ -15,6 +15,7 @@
 #include "scenarios/words/accepted_loss.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
+#include "harness/check/recovery/self_heals.h"
 
 namespace chamber::language {
 namespace {
@@ -61,8 +62,20 @@ Result<std::vector<Check>> roles_kept(const CheckRequest& request) {
     const bool hides_holder = text_of(fault.parameters, "to").find(kClients) != std::string::npos;
     if (fault.parameters.find("direction") != nullptr && !hides_holder) options.link_faults.push_back(*fault.kind);
   }
-  return std::vector<Check>{
-      {request.name(), [options](const History& history) { return check_roles_kept(history, options); }, true}};
+  const bool only_reports = CHAMBER_TRY(request.entry.parameters.maybe<bool>("report_only")).value_or(false);
+  const auto run = [options, only_reports](const History& history) {
+    CheckResult result = check_roles_kept(history, options);
+    if (only_reports && result.judgement == Judgement::kFail) result.not_enforced = "it has `report_only: true`";
+    return result;
+  };
+  return std::vector<Check>{{request.name(), run, true}};
+}
+
+Result<std::vector<Check>> self_heals(const CheckRequest& request) {
+  const auto run = [workload = request.subject()](const History& history) {
+    return check_self_heals(history, workload);
+  };
+  return std::vector<Check>{{request.name(), run, true}};
 }
 
 // Where no `outage` check limits the downtime, a failover may take the server's own budget, plus the time that the
@@ -289,12 +302,21 @@ CheckWord passes_word() {
 }  // namespace
 
 std::vector<CheckWord> fault_checks() {
+  const ParameterSpec report_only = {.name = "report_only",
+                                     .type = ParameterType::kFlag,
+                                     .doc = "With true, a failover is reported, but does not fail the run."};
   return {roles_changed_word(),
           {{.name = "roles_kept",
             .doc = "The role stays with the node that has it before the first fault.",
             .subject = Subject::kRole,
+            .parameters = {report_only},
             .needs_fault = true},
            roles_kept},
+          {{.name = std::string(kSelfHeals),
+            .doc = "The service returns by itself: every outage is over when the load ends, and none needed chamber's "
+                   "help. It sets no time limit.",
+            .needs_fault = true},
+           self_heals},
           {{.name = "upheld",
             .doc = "Every guarantee that the action verified held.",
             .subject = Subject::kFault,

@@ -59,7 +59,7 @@ class Assessor {
       fmt::print("{}report: {}\n", to_terminal(assessment_document(assessment, true), {isatty(STDOUT_FILENO) != 0}),
                  (ran.folder / "assess.html").string());
     }
-    if (!interrupted()) return assessment_exit_code(assessment.outcomes);
+    if (!interrupted()) return ran.result.exit_code();
     fmt::print(stderr, "interrupted; --out {} --resume goes on\n", ran.folder.string());
     return exit_code_of(ErrorKind::kInterrupted);
   }
@@ -84,7 +84,7 @@ class Assessor {
   }
 
   Result<Assessment> assessment_of(const RanMatrix& ran) const {
-    Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result.wall_s};
+    Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result};
     for (const matrix::LeftOut& group : ran.result.left_out) all.not_tested.push_back(group.text());
     // A setting that no failure took.
     for (const std::string& line :
