@@ -1,11 +1,9 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
-#include <system_error>
 
 #include "fixtures/registry/services.h"
 #include "fixtures/servers/surroundings.h"
@@ -30,6 +28,7 @@
 #include "harness/session/attach/attach_host.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
+#include "harness/cli/standard_streams.h"
 
 namespace {
 
@@ -196,15 +195,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
   return report_command(a.common, a.folder);
 }
 
-}  // namespace
-
-int main(int argc, char** argv) try {
-  const std::vector<std::string> words(argv + 1, argv + argc);
-  if (const auto code = not_for_people(words)) return *code;
-  chamber::install_interrupt_handlers();
-  CLI::App app;
-  Arguments arguments;
-  add_commands(app, arguments);
+int run_command_line(CLI::App& app, Arguments& arguments, const std::vector<std::string>& words) {
   // `chamber complete -- WORDS…`: another command line, which is not to be parsed as one.
   if (words.size() > 1 && words[0] == "complete" && words[1] == "--") {
     // A completion must not print errors; with a mistake in a file it offers the built-in names.
@@ -216,7 +207,7 @@ int main(int argc, char** argv) try {
         {chamber::ErrorKind::kInput, "the address after --results is split into several arguments; put it in quotes"});
   }
   try {
-    app.parse(argc, argv);
+    app.parse(std::vector(words.rbegin(), words.rend()));
   } catch (const CLI::ParseError& problem) {
     return report_usage(app, problem);
   }
@@ -233,8 +224,21 @@ int main(int argc, char** argv) try {
     if (const auto checked = warn_of_unused_files(words); !checked) return chamber::report_error(checked.error());
   }
   return dispatch(app, arguments);
-} catch (const std::system_error& problem) {
-  // SIGPIPE is ignored, so fmt::print throws when its reader has left, as `head` does.
-  if (problem.code() != std::errc::broken_pipe) throw;
-  return 128 + SIGPIPE;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const std::vector<std::string> words(argv + 1, argv + argc);
+  if (const auto code = not_for_people(words)) return *code;
+  chamber::install_interrupt_handlers();
+  CLI::App app;
+  Arguments arguments;
+  add_commands(app, arguments);
+  return chamber::with_standard_streams([&] {
+    const int code = run_command_line(app, arguments, words);
+    const bool is_gate = app.got_subcommand("gate") || (!words.empty() && words.front() == "gate");
+    if (is_gate && code > 1) chamber::remove_verdict_named_in(words);
+    return code;
+  });
 }

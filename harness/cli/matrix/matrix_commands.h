@@ -81,6 +81,9 @@ struct GateOptions {
   std::string today;                           // for tests and for judging the past; empty: now
 };
 int gate_command(const GateOptions& options);
+// After an error of `chamber gate`: removes the gate's files from the --out of this command line, which may be one that
+// could not be parsed.
+void remove_verdict_named_in(const std::vector<std::string>& words);
 
 // A matrix's result.json. kInput when it can't be read, or contradicts itself.
 [[nodiscard]] Result<matrix::MatrixResult> read_matrix_result(const std::filesystem::path& file);

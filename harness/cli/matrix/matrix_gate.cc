@@ -176,6 +176,22 @@ Result<matrix::MatrixResult> read_matrix_result(const fs::path& file) {
   return matrix::matrix_result_from_json(CHAMBER_TRY(read_json(file)), file.string());
 }
 
+void remove_verdict_named_in(const std::vector<std::string>& words) {
+  GateOptions options;
+  std::vector<fs::path> outs;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string value = words[i].substr(words[i].starts_with("--") ? words[i].find('=') + 1 : 0);
+    const bool is_out = words[i].starts_with("--out=") || (i > 0 && words[i - 1] == "--out");
+    // Any other word may name an input.
+    if (!value.empty()) (is_out ? outs : options.results).emplace_back(value);
+  }
+  for (const fs::path& out : outs) {
+    options.out = out;
+    if (const Result<void> removed = remove_earlier_verdict(options); !removed)
+      fmt::print(stderr, "warning: {}\n", removed.error().message());
+  }
+}
+
 int gate_command(const GateOptions& options) {
   const Result<int> code = judge_gate(options);
   return code ? *code : report_error(code.error());

@@ -66,6 +66,50 @@ class MatrixTest : public ProgramTest {
   [[nodiscard]] std::string out() const { return (root_ / "out-matrix").string(); }
 };
 
+TEST_F(MatrixTest, NoEarlierVerdictSurvivesAMistakeInTheGatesCommandLine) {
+  ASSERT_EQ(chamber({"matrix", "run", plan_of(1), "--runner", null_runner(""), "--out", out()}).code, 0);
+  const std::string rules = write("rules.yaml", "name: a\nabout: A test.\nrules: [{rule: required_cells}]\n");
+  const std::string gate = root_ / "gate";
+  for (const std::vector<std::string>& mistaken : std::vector<std::vector<std::string>>{
+           {"gate", out(), "--rule", rules, "--out", gate},
+           {"gate", "--out=" + gate},
+           {"gate", out(), "--out", gate, "--rules"},
+           {"gate", out(), "--out", gate, "--server", "nonsense"}}) {
+    ASSERT_EQ(chamber({"gate", out(), "--rules", rules, "--out", gate}).code, 0);
+    EXPECT_EQ(chamber({"gate", "--out", gate, "--help"}).code, 0);
+    ASSERT_TRUE(fs::exists(fs::path(gate) / "gate.intoto.json"));
+    EXPECT_EQ(chamber(mistaken).code, 2);
+    EXPECT_TRUE(fs::is_empty(gate)) << fmt::format("{}", mistaken);
+  }
+  fs::copy_file(rules, gate + "/gate.json");
+  EXPECT_EQ(chamber({"gate", out(), "--rule=" + gate + "/gate.json", "--out", gate}).code, 2);
+  EXPECT_TRUE(fs::exists(gate + "/gate.json")) << "it is an input";
+}
+
+TEST_F(MatrixTest, AResultThatIsNotWrittenIsAnErrorAndAMessageIsNot) {
+  const std::string plan = plan_of(1);
+  const std::string runner = null_runner("");
+  const auto with = [&](const std::string& redirection, const std::vector<std::string>& arguments) {
+    wrapper_ = {"/bin/sh", "-c", "exec \"$@\" " + redirection, "sh"};
+    return chamber(arguments);
+  };
+  for (const std::string lost : {">/dev/full", ">&-"}) {
+    // Less than a buffer of output, and more.
+    for (const std::vector<std::string>& command : std::vector<std::vector<std::string>>{
+             {"matrix", "run", plan, "--runner", runner, "--json"}, {"assess", "--plan-only", "--json"}, {"--help"}}) {
+      const Ended ended = with(lost, command);
+      EXPECT_EQ(ended.code, 3) << lost << " " << command.front();
+      EXPECT_THAT(ended.err, HasSubstr("could not be written to standard output"));
+    }
+    fs::remove_all(out());
+    const Ended ran = with("2" + lost, {"measure", "vault-leader-killed", "--times", "1", "--runner", runner, "--out", out()});
+    EXPECT_EQ(ran.code, 0) << lost;
+    EXPECT_THAT(ran.out, HasSubstr("1 of 1 case passed"));
+    EXPECT_TRUE(fs::is_empty(out() + "/matrix.lock")) << "no file takes the place of a closed stream";
+    EXPECT_EQ(with("2" + lost, {"describe", "no-such-scenario"}).code, 2);
+  }
+}
+
 TEST_F(MatrixTest, ACaseCostsLittleAndMemoryStaysFlat) {
   const Instant begin = now();
   const Process process =
