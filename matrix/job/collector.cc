@@ -106,7 +106,8 @@ Result<void> Collector::take_entry(Shard& shard, const Frame& entry) {
   const auto test = shard.cases.find(id);
   if (test == shard.cases.end()) return fail(ErrorKind::kSystem, "{} is no case of the shard", document::quote(id));
   CaseHistory& history = shard.history[id];
-  if (survives_resume(history.attempts, plan_.retries)) return fail(ErrorKind::kSystem, "{} already has its verdict", id);
+  if (survives_resume(history.attempts, plan_.retries))
+    return fail(ErrorKind::kSystem, "{} already has its verdict", id);
   if (begins) {
     ++history.cut_short;
     history.begun = static_cast<int>(entry.number("attempt"));

@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
+#include "harness/base/clock.h"
 #include "harness/base/fd.h"
 #include "harness/base/result.h"
 #include "matrix/result.h"
-#include "harness/base/clock.h"
 
 namespace chamber::matrix {
 

@@ -1,9 +1,9 @@
 #pragma once
 // The report of `chamber assess`.
 
+#include "matrix/result.h"
 #include "reports/assess/findings.h"
 #include "reports/tested/tested.h"
-#include "matrix/result.h"
 
 namespace chamber {
 

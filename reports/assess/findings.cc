@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include "harness/check/events/event_notes.h"
+#include "harness/check/recovery/self_heals.h"
 #include "harness/result/data_loss.h"
 #include "matrix/run/violations.h"
 #include "reports/answer/data_loss.h"
@@ -14,7 +15,6 @@
 #include "reports/outage/parts.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/report.h"
-#include "harness/check/recovery/self_heals.h"
 
 namespace chamber {
 namespace {
@@ -122,7 +122,8 @@ class RunAssessor {
                        .text,
                    missing_series_note(report_.alert_rules));
     }
-    if (stayed_down_ || length_s < kLeastOutageS || std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
+    if (stayed_down_ || length_s < kLeastOutageS ||
+        std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
     std::string text = fmt::format("{} for {}",
                                    outage_->only_slow       ? "Requests were slow"

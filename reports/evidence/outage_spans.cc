@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "harness/check/baseline/baseline.h"
+#include "harness/check/recovery/self_heals.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/outage.h"
 #include "harness/document/quantity.h"
-#include "harness/history/interventions.h"
 
 namespace chamber {
 namespace {
@@ -55,17 +55,6 @@ void measure_partial(const History& history, const std::string& workload, const 
   if (complete < 4 * kSustainedFor) complete = {};  // by chance
   span.complete_s = seconds(complete);
   span.partial_share = seconds(failed - complete) / seconds(std::max(outage.length() - complete, Duration(1)));
-}
-
-// chamber's help shortens the outage during which it comes. For the component's own clients it also shortens later
-// ones, which would have met a node that was still down.
-std::string shortening_help(const History& history, const std::string& workload, const Outage& outage) {
-  for (const Event& note : history.events) {
-    if (note.kind != EventKind::kNote || !note.subject.starts_with(kInterventionNote) || note.at > outage.to) continue;
-    if (note.at >= outage.from || workload.starts_with(note.subject.substr(kInterventionNote.size()) + "."))
-      return note.detail;
-  }
-  return "";
 }
 
 }  // namespace

@@ -106,7 +106,8 @@ std::string stand_in_suffix(const std::vector<std::string>& components) {
 std::string cases_text(const MatrixResult& result) {
   const std::uint64_t passed = result.count(Status::kPassed);
   std::string text = fmt::format("{} of {} passed", count_text(passed), plural(result.cases.size(), "case"));
-  const auto measured = std::ranges::count_if(result.cases, [](const CaseResult& test) { return is_only_measured(test); });
+  const auto measured =
+      std::ranges::count_if(result.cases, [](const CaseResult& test) { return is_only_measured(test); });
   if (measured > 0) text += fmt::format(" ({} {})", measured, kMeasuredReason);
   const auto add = [&](Status status, const char* words) {
     if (const std::uint64_t count = result.count(status); count > 0)

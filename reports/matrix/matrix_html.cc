@@ -14,8 +14,8 @@
 #include "reports/matrix/downtime_report.h"
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
-#include "reports/run/html_parts.h"
 #include "reports/matrix/measured.h"
+#include "reports/run/html_parts.h"
 
 namespace chamber {
 namespace {
@@ -29,7 +29,7 @@ using nlohmann::json;
 constexpr std::size_t kMostOnPage = 100;  // on the page; the list of cases has the rest
 constexpr std::size_t kCasesOfGroup = 6;  // named with it
 constexpr std::size_t kMostWhy = 160;     // bytes of one case's reason
-constexpr int kMeasuredOnPage = 7;  // its place among the script's kinds
+constexpr int kMeasuredOnPage = 7;        // its place among the script's kinds
 
 // As the verdict's classes know them.
 std::string_view style_of(Status status) {
@@ -173,7 +173,8 @@ std::string data_of(const MatrixResult& result, const CaseNames& names) {
 
 std::string render_matrix_html(const MatrixResult& result) {
   const CaseNames names(result);
-  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix), is_only_measured(result) ? "measured" : result.verdict()),
+  html::Page page{.title = fmt::format("{}: {} – chamber", escape_markup(result.matrix),
+                                       is_only_measured(result) ? "measured" : result.verdict()),
                   .style = kMatrixStyle,
                   .style_sha256 = kMatrixStyleSha256,
                   .script = kMatrixScript,

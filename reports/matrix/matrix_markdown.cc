@@ -10,8 +10,8 @@
 #include "reports/matrix/downtime_report.h"
 #include "reports/matrix/impact_table.h"
 #include "reports/matrix/matrix_report.h"
-#include "reports/tested/tested.h"
 #include "reports/matrix/measured.h"
+#include "reports/tested/tested.h"
 
 namespace chamber {
 namespace {

@@ -26,8 +26,9 @@ TEST(MeasuredLabel, IsForPeopleAndTheCaseHasPassed) {
   const matrix::MatrixResult result = matrix_without_limits();
   EXPECT_EQ(status_label(result.cases[0]), "measured");
   EXPECT_EQ(status_label(result.cases[1]), "passed");
-  EXPECT_THAT(render_matrix_markdown(result),
-              AllOf(StartsWith("### ✅ measured"), HasSubstr("6 of 6 cases passed (1 measured"), HasSubstr("✅ 1 measured")));
+  EXPECT_THAT(
+      render_matrix_markdown(result),
+      AllOf(StartsWith("### ✅ measured"), HasSubstr("6 of 6 cases passed (1 measured"), HasSubstr("✅ 1 measured")));
   EXPECT_THAT(render_matrix_html(result), HasSubstr("release: measured"));
   EXPECT_THAT(render_matrix_junit(result, "out"), AllOf(HasSubstr(kMeasuredReason), Not(HasSubstr("<failure"))));
   EXPECT_EQ(result.verdict(), "pass");

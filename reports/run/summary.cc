@@ -8,13 +8,13 @@
 #include "reports/evidence/outage_spans.h"
 #include "reports/evidence/run_notes.h"
 #include "reports/format/figures.h"
+#include "reports/matrix/measured.h"
 #include "reports/run/known_defects.h"
 #include "reports/run/needs_person.h"
 #include "reports/run/render.h"
 #include "reports/run/sections.h"
 #include "reports/run/stand_in.h"
 #include "reports/tested/tested.h"
-#include "reports/matrix/measured.h"
 
 namespace chamber {
 namespace {

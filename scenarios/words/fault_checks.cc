@@ -3,6 +3,7 @@
 #include <map>
 
 #include "harness/check/data/filled_data.h"
+#include "harness/check/recovery/self_heals.h"
 #include "harness/check/roles.h"
 #include "harness/check/run_facts.h"
 #include "harness/check/service/alerted.h"
@@ -15,7 +16,6 @@
 #include "scenarios/words/accepted_loss.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/words.h"
-#include "harness/check/recovery/self_heals.h"
 
 namespace chamber::language {
 namespace {

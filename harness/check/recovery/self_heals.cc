@@ -9,7 +9,7 @@
 
 namespace chamber {
 
-std::string help_with_outage(const History& history, const std::string& workload, const Outage& outage) {
+std::string shortening_help(const History& history, const std::string& workload, const Outage& outage) {
   for (const Event& note : history.events) {
     if (note.kind != EventKind::kNote || !note.subject.starts_with(kInterventionNote) || note.at > outage.to) continue;
     if (note.at >= outage.from || workload.starts_with(note.subject.substr(kInterventionNote.size()) + "."))
@@ -31,7 +31,7 @@ CheckResult check_self_heals(const History& history, const std::string& workload
   result.judgement = Judgement::kPass;
   result.summary = outages.empty() ? "no outage had to end" : "every outage ended without chamber's help";
   for (const Outage& outage : outages) {
-    const std::string help = help_with_outage(history, workload, outage);
+    const std::string help = shortening_help(history, workload, outage);
     if (help.empty() && outage.end == Outage::End::kRecovered) continue;
     result.summary =
         help.empty() ? fmt::format("an outage had lasted {} when the load ended", human(outage.length())) : help;

@@ -22,13 +22,13 @@
 #include "harness/cli/help/help.h"
 #include "harness/cli/manual.h"
 #include "harness/cli/results_command.h"
+#include "harness/cli/standard_streams.h"
 #include "harness/cli/unused_files.h"
 #include "harness/document/yaml_name.h"
 #include "harness/process/run_folder.h"
 #include "harness/session/attach/attach_host.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/host/cell_host.h"
-#include "harness/cli/standard_streams.h"
 
 namespace {
 

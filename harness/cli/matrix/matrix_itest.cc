@@ -70,11 +70,11 @@ TEST_F(MatrixTest, NoEarlierVerdictSurvivesAMistakeInTheGatesCommandLine) {
   ASSERT_EQ(chamber({"matrix", "run", plan_of(1), "--runner", null_runner(""), "--out", out()}).code, 0);
   const std::string rules = write("rules.yaml", "name: a\nabout: A test.\nrules: [{rule: required_cells}]\n");
   const std::string gate = root_ / "gate";
-  for (const std::vector<std::string>& mistaken : std::vector<std::vector<std::string>>{
-           {"gate", out(), "--rule", rules, "--out", gate},
-           {"gate", "--out=" + gate},
-           {"gate", out(), "--out", gate, "--rules"},
-           {"gate", out(), "--out", gate, "--server", "nonsense"}}) {
+  for (const std::vector<std::string>& mistaken :
+       std::vector<std::vector<std::string>>{{"gate", out(), "--rule", rules, "--out", gate},
+                                             {"gate", "--out=" + gate},
+                                             {"gate", out(), "--out", gate, "--rules"},
+                                             {"gate", out(), "--out", gate, "--server", "nonsense"}}) {
     ASSERT_EQ(chamber({"gate", out(), "--rules", rules, "--out", gate}).code, 0);
     EXPECT_EQ(chamber({"gate", "--out", gate, "--help"}).code, 0);
     ASSERT_TRUE(fs::exists(fs::path(gate) / "gate.intoto.json"));
@@ -102,7 +102,8 @@ TEST_F(MatrixTest, AResultThatIsNotWrittenIsAnErrorAndAMessageIsNot) {
       EXPECT_THAT(ended.err, HasSubstr("could not be written to standard output"));
     }
     fs::remove_all(out());
-    const Ended ran = with("2" + lost, {"measure", "vault-leader-killed", "--times", "1", "--runner", runner, "--out", out()});
+    const Ended ran =
+        with("2" + lost, {"measure", "vault-leader-killed", "--times", "1", "--runner", runner, "--out", out()});
     EXPECT_EQ(ran.code, 0) << lost;
     EXPECT_THAT(ran.out, HasSubstr("1 of 1 case passed"));
     EXPECT_TRUE(fs::is_empty(out() + "/matrix.lock")) << "no file takes the place of a closed stream";
