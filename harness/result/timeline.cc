@@ -25,7 +25,7 @@ struct OutagePhaseName {
   const char* doc;
 };
 
-constexpr std::array<OutagePhaseName, 13> kOutagePhases{{
+constexpr std::array<OutagePhaseName, 15> kOutagePhases{{
     {OutagePhase::kFault, "fault", "waiting for the fault to end", "No node took over until the fault was undone."},
     {OutagePhase::kDetection, "detection", "detection", "Until the failure was noticed."},
     {OutagePhase::kRestart, "restart", "restart", "A server started again."},
@@ -38,6 +38,8 @@ constexpr std::array<OutagePhaseName, 13> kOutagePhases{{
     {OutagePhase::kSetup, "setup", "new leader's set-up", "From its election until the new leader served."},
     {OutagePhase::kDependency, "dependency", "waiting for a dependency",
      "The server could not reach its DCS or the Kubernetes API."},
+    {OutagePhase::kMaintenance, "maintenance", "maintenance mode", "Patroni was paused, and replaced no lost primary."},
+    {OutagePhase::kSealed, "sealed", "sealed nodes", "Too few of Vault's nodes served, because some stayed sealed."},
     {OutagePhase::kStep, "step", "steps", "A step of the scenario ran, and nothing else explains it."},
     {OutagePhase::kUnattributed, "unattributed", "unattributed", "Nothing that was recorded explains it."},
 }};

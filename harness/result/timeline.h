@@ -27,6 +27,8 @@ enum class OutagePhase : std::uint8_t {
   kShutdown,
   kSetup,
   kDependency,
+  kMaintenance,
+  kSealed,
   kStep,
   kUnattributed
 };
@@ -46,6 +48,7 @@ struct OutagePart {
   std::vector<std::string> overrides = {};
   bool lacked_api = false;  // a known effect of a Kubernetes API outage: api_waits.h
   std::string step = {};    // the name of a kStep
+  std::string cause = {};   // a sentence, where the servers were in a state that explains it
 
   [[nodiscard]] double length_s() const { return end_s - start_s; }
 };

@@ -18,6 +18,7 @@ OutageAdvice outage_advice(const OutageSpan& outage) {
       outage.parts, {}, [&](const OutagePart& part) { return std::pair(sums_s.at(part.phase), part.length_s()); });
 
   if (longest.phase == OutagePhase::kUnattributed || longest.phase == OutagePhase::kStep) return {};
+  if (!longest.cause.empty()) return {longest.cause, longest.next, {}, false, longest.cause};
   OutageAdvice advice{fmt::format("The longest part is {}, which {}.", phase_label(longest.phase), longest.evidence),
                       longest.next, longest.overrides, longest.lacked_api};
   if (longest.setting.empty()) return advice;

@@ -3,12 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "harness/check/steps/step_notes.h"
 #include "reports/format/figures.h"
-#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -33,6 +31,7 @@ class TermExplainer {
     if (!steps_.logged_by_holder && faults_.empty()) return {};
     add_shutdown();
     add_crash();
+    add_maintenance();
     if (term_.takeover && !returns()) add_detection();
     add_lease();
     add_waits_for_holder();
@@ -103,7 +102,7 @@ class TermExplainer {
     }
     std::vector<Milestone> starts = lines(steps_.campaigning, candidate(), from_s);
     const std::vector<Milestone> released = lines(steps_.released, term_.holder, from_s);
-    if (!released.empty()) starts.push_back(released.back());
+    if (!released.empty() && !first(steps_.paused, "", released.back().at_s)) starts.push_back(released.back());
     if (starts.empty()) return elected.has_value();
     std::ranges::stable_sort(starts, {}, &Milestone::at_s);
     // A fault may have held up the earlier attempts.
@@ -157,13 +156,41 @@ class TermExplainer {
     }
   }
 
+  // The manager was paused while the holder was stopped. If it reacted within a cycle after that, it had only waited
+  // for the end of the pause.
+  void add_maintenance() {
+    const auto stop = std::ranges::find_if(faults_, [](const Fault* fault) { return stops_server(*fault); });
+    if (stop == faults_.end()) return;
+    const std::vector<Milestone> paused = lines(steps_.paused, "", (*stop)->start_s);
+    if (paused.empty()) return;
+    // A pause that ended before the lock of a dead holder could expire has delayed nothing.
+    const StepSetting& timer = run_.settings.at(steps_.detected.setting);
+    if (!first(steps_.paused, term_.holder, (*stop)->start_s) &&
+        paused.back().at_s < (*stop)->start_s + timer.timer_s.value_or(0) - timer.spread_s)
+      return;
+    Milestone until = paused.back();
+    LogTexts reactions = steps_.starting;
+    reactions.append_range(steps_.detected.logs);
+    const double cycle_s = timer.spread_s + steps_.detected.late_s;
+    if (const auto next = first(reactions, "", until.at_s); next && next->at_s <= until.at_s + cycle_s) until = *next;
+    paused_until_s_ = until.at_s;
+    const std::optional<Milestone> released = first(steps_.released, term_.holder, (*stop)->start_s);
+    const Milestone& sign = released && released->at_s <= until.at_s ? *released : paused.front();
+    OutagePart& part = add(Rank::kPaused, OutagePhase::kMaintenance, fault_began(**stop), until).part;
+    part.evidence += "; " + sign.evidence;
+    part.cause = fmt::format(
+        "Patroni was in maintenance mode, in which it neither restarts nor replaces the primary: {}.", sign.evidence);
+    part.next = "Run `patronictl resume` before the primary can stop, or start PostgreSQL yourself during the pause.";
+  }
+
   // The line in which the successor first missed the holder after this fault.
   [[nodiscard]] std::optional<Milestone> detection_of(const Fault& fault) const {
     std::optional<Milestone> detected = first(steps_.detected.logs, candidate(), fault.start_s);
-    if (!detected) return std::nullopt;
+    if (!detected || detected->at_s <= paused_until_s_) return std::nullopt;
     // After a hand-over there is nothing to detect. A node that has just started campaigns without waiting.
-    for (const auto& other : {first(steps_.released, term_.holder, fault.start_s),
-                              first(steps_.started, successor_, detected->at_s - kReactionS)}) {
+    for (const auto& other :
+         {first(steps_.released, term_.holder, fault.start_s), first(steps_.renewed, term_.holder, fault.start_s),
+          first(steps_.started, successor_, detected->at_s - kReactionS)}) {
       if (other && other->at_s <= detected->at_s) return std::nullopt;
     }
     return detected;
@@ -340,41 +367,11 @@ class TermExplainer {
   std::string successor_;  // empty: there is none, or it logs nothing
   double until_s_;
   double vacant_s_ = kNeverS;         // from then on the holder certainly did not serve
+  double paused_until_s_ = -kNeverS;  // the manager did nothing about the holder before
   std::vector<const Fault*> faults_;  // of the holder, by start
   std::optional<Milestone> stopped_;
   std::vector<OutageExplanation> found_;
 };
-
-// How many nodes the component can serve without.
-std::int64_t spare_nodes_of(const RunEvidence& run, const language::ResolvedComponent& component) {
-  for (const auto& [name, all] : run.failovers) {
-    for (const FailoverSteps& steps : all) {
-      if (steps.dependency == component.name && !run.lines.empty()) return *component.nodes;
-      if (name == component.name && !steps.needs_majority) return *component.nodes - 1;
-    }
-  }
-  const language::ComponentSpec* const spec = language::standard_vocabulary().component(component.name);
-  return spec != nullptr && spec->tolerates ? spec->tolerates(*component.nodes) : *component.nodes - 1;
-}
-
-// Names all faults that took nodes away at that moment, and counts the nodes that they left.
-void describe_missing_nodes(const RunEvidence& run, const language::ResolvedComponent& component,
-                            const std::vector<std::string>& faults, std::int64_t away, OutagePart& part) {
-  const std::int64_t all = *component.nodes;
-  if (all == 1) {
-    part.evidence += fmt::format("; {} has only one node", component.name);
-    return;
-  }
-  const auto word = [](std::int64_t number) {
-    constexpr std::array kWords = {"none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"};
-    return number < std::ssize(kWords) ? kWords.at(static_cast<std::size_t>(number)) : std::to_string(number);
-  };
-  const bool votes = std::ranges::any_of(run.failovers.at(component.name), &FailoverSteps::needs_majority);
-  const std::int64_t needed = all - spare_nodes_of(run, component);
-  part.evidence += fmt::format("; with \"{}\", {} of {} {} {} up; {} {} needed", fmt::join(faults, "\" and \""),
-                               word(all - away), word(all), votes ? "voters" : "nodes",
-                               all - away <= 1 ? "was" : "were", word(needed), needed == 1 ? "is" : "are");
-}
 
 }  // namespace
 
@@ -393,44 +390,6 @@ void OutageExplanation::blame(const StepSetting& setting) {
 
 std::vector<OutageExplanation> explain_term(const RunEvidence& run, const FailoverSteps& steps, const RoleTerm& term) {
   return TermExplainer(run, steps, term).explain();
-}
-
-std::vector<OutageExplanation> explain_missing_nodes(const RunEvidence& run,
-                                                     const language::ResolvedComponent& component) {
-  std::vector<const RunEvidence::Fault*> faults;
-  std::vector<Milestone> changes;
-  for (const RunEvidence::Fault& fault : run.faults) {
-    if (!fault.takes_away || !fault.targets_component(component.name)) continue;
-    faults.push_back(&fault);
-    changes.insert(changes.end(), {fault_began(fault), fault_undone(fault)});
-  }
-  std::ranges::stable_sort(changes, {}, &Milestone::at_s);
-  const std::int64_t spare = spare_nodes_of(run, component);
-  std::vector<OutageExplanation> found;
-  const Milestone* from = nullptr;
-  std::vector<std::string> causes;
-  std::int64_t away_at_first = 0;
-  for (const Milestone& change : changes) {
-    std::set<std::string> nodes;
-    std::vector<std::string> in_place;
-    for (const RunEvidence::Fault* fault : faults) {
-      if (change.at_s < fault->start_s || change.at_s >= fault->undo_s) continue;
-      nodes.insert(fault->nodes.begin(), fault->nodes.end());
-      in_place.push_back(fault->name);
-    }
-    const std::int64_t away =
-        std::ranges::count_if(nodes, [&](const std::string& node) { return is_node_of(node, component.name); });
-    if (away > spare && from == nullptr) {
-      from = &change;
-      causes = std::move(in_place);
-      away_at_first = away;
-    }
-    if (away > spare || from == nullptr) continue;
-    found.emplace_back(OutageExplanation::Rank::kTooFewNodes, OutagePhase::kFault, *from, change);
-    describe_missing_nodes(run, component, causes, away_at_first, found.back().part);
-    from = nullptr;
-  }
-  return found;
 }
 
 }  // namespace chamber

@@ -17,6 +17,7 @@ struct OutageExplanation {
     kTimer,
     kSetup,
     kDependency,
+    kPaused,
     kHolderAway,
     kShutdown,
     kRestart,
@@ -36,9 +37,5 @@ struct OutageExplanation {
 // How the term's holder lost its role, and how the next one got it.
 [[nodiscard]] std::vector<OutageExplanation> explain_term(const RunEvidence& run, const FailoverSteps& steps,
                                                           const RoleTerm& term);
-
-// When faults left the component too few nodes.
-[[nodiscard]] std::vector<OutageExplanation> explain_missing_nodes(const RunEvidence& run,
-                                                                   const language::ResolvedComponent& component);
 
 }  // namespace chamber

@@ -8,6 +8,7 @@
 #include "reports/format/figures.h"
 #include "reports/outage/aftermath.h"
 #include "reports/outage/api_waits.h"
+#include "reports/outage/missing_nodes.h"
 #include "scenarios/language/steps/step_list.h"
 
 namespace chamber {

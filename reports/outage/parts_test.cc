@@ -1,5 +1,7 @@
 #include "reports/outage/parts.h"
 
+#include "fixtures/platform/failover_steps.h"
+#include "harness/history/notes.h"
 #include "harness/history/test_seeds.h"
 #include "reports/outage/test_outages.h"
 
@@ -20,6 +22,59 @@ TEST_F(OutagePartsTest, ATimerIsNamedOnlyIfTheLengthFits) {
   EXPECT_EQ(parts_.front().setting, "");
   plan({"stack.postgres.ttl=7s"});
   EXPECT_EQ(split("rows", 4, 16), "unattributed 12");
+}
+
+TEST_F(OutagePartsTest, MaintenanceModeIsNamedAndNotTheTimerThatItsLengthFits) {
+  for (const bool holder_returns : {true, false}) {
+    forget();
+    plan({"stack.postgres.ttl=20s"});
+    fault("kill postgres-0", 4, holder_returns ? 7 : 50);
+    if (holder_returns) line(8, "postgres-0", "INFO: PAUSE: removed leader lock because postgres is not running");
+    for (int s = 3; s < 25; ++s) line(s, "postgres-1", "INFO: PAUSE: no action. I am (postgres-1)");
+    promote(25, "postgres-1");
+    EXPECT_EQ(split("rows", 4, 26), "maintenance 21, election 0.5, setup 0.5");
+    EXPECT_THAT(advice_.cause, HasSubstr("Patroni was in maintenance mode"));
+    EXPECT_THAT(advice_.cause, HasSubstr(holder_returns ? "removed leader lock" : "no action"));
+    EXPECT_THAT(parts_, testing::Each(testing::Field(&OutagePart::setting, "")));
+    EXPECT_EQ(remedy(), "");
+  }
+}
+
+TEST_F(OutagePartsTest, APauseThatEndedBeforeTheLockExpiredDelaysNothing) {
+  plan({"stack.postgres.ttl=20s"});
+  fault("kill postgres-0", 4, 50);
+  for (int s = 3; s < 12; ++s) line(s, "postgres-1", "INFO: PAUSE: no action. I am (postgres-1)");
+  promote(24, "postgres-1");
+  EXPECT_EQ(split("rows", 4, 24), "detection 20");
+  EXPECT_EQ(parts_.front().setting, "stack.postgres.ttl");
+}
+
+TEST_F(OutagePartsTest, ALockThatWasRenewedOrRemovedDidNotExpire) {
+  for (const char* text : {"starting as readonly because i had the session lock",
+                           "removed leader key after trying and failing to start postgres"}) {
+    forget();
+    plan({"stack.postgres.ttl=20s"});
+    fault("kill postgres-0", 4, 7);
+    line(8, "postgres-0", text);
+    promote(24, "postgres-1");
+    split("rows", 4, 25);
+    EXPECT_THAT(parts_, testing::Each(testing::Field(&OutagePart::setting, ""))) << text;
+  }
+}
+
+TEST_F(OutagePartsTest, NodesThatStayedSealedAreNamedUntilOneIsUnsealed) {
+  line(2, "vault-1", "core: Initializing version history cache for core");
+  fault("vault.seal vault-0", 10, 25);
+  line(10.1, "vault-0", "core: vault is sealed");
+  line(40, "vault-0", "core: vault is unsealed");
+  EXPECT_THAT(split("vault.register", 10, 42), Not(HasSubstr("sealed"))) << "a server that stops logs the same";
+  for (const char* node : {"vault-0", "vault-1"})
+    history_.events.push_back({at(12), EventKind::kNote, std::string(kServerStateNote) + node, kSealedState});
+  EXPECT_EQ(split("vault.register", 10, 42), "sealed 30, unattributed 2");
+  EXPECT_THAT(advice_.cause, testing::StartsWith("vault-1 stayed sealed from 2.0 s, and vault-0 from 25.0 s."));
+  line(9, "vault-1", "core: vault is unsealed");
+  std::erase_if(history_.events, [](const Event& event) { return event.subject.ends_with("of vault-1"); });
+  EXPECT_THAT(split("vault.register", 10, 42), Not(HasSubstr("sealed"))) << "two of three are enough";
 }
 
 TEST_F(OutagePartsTest, QuotesTheWholeLineThatMarksAStepUnlessItsLogHasASecret) {

@@ -12,6 +12,7 @@
 #include "harness/base/text.h"
 #include "harness/cell/target_list.h"
 #include "harness/check/windows.h"
+#include "harness/history/notes.h"
 #include "reports/run/report.h"
 #include "reports/run/server_logs.h"
 #include "scenarios/language/invariant.h"
@@ -70,6 +71,8 @@ void add_roles_and_faults(const History& history, RunEvidence& run) {
   for (const Event& event : history.events) {
     if (event.kind == EventKind::kRoleChange)
       run.roles[event.subject].push_back({time_of(event.at), names_in_event(event.detail)});
+    if (event.kind == EventKind::kNote && event.subject.starts_with(kServerStateNote) && event.detail == kSealedState)
+      run.seen_sealed[event.subject.substr(kServerStateNote.size())].push_back(time_of(event.at));
   }
   for (const FaultRecord& fault : fault_records(history)) {
     if (fault.only_observes || was_not_injected(fault)) continue;

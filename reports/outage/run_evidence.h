@@ -58,6 +58,7 @@ struct RunEvidence {
   std::vector<Fault> faults;                                    // by start
   std::map<std::string, std::vector<RoleChange>> roles;         // each by time
   std::vector<LogLine> lines;                                   // those that may mark a step, by time
+  std::map<std::string, std::vector<double>> seen_sealed;       // by node: when it said so, in order
 
   // The load's own component, then those that its requests depend on, the nearest first.
   [[nodiscard]] std::vector<std::string> components_of(const language::LoadEntry& load) const;
