@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include "harness/base/utf8.h"
+#include "harness/cell/target_list.h"
 #include "harness/check/service/downtime.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/passes.h"
@@ -53,6 +54,13 @@ struct Trouble {
   [[nodiscard]] bool is_most() const { return 2 * count >= all; }
 };
 
+// Such a node passes its servers' answers on, so an error that it returned need not be its own.
+bool are_proxies(const std::set<std::string>& nodes) {
+  return std::ranges::any_of(nodes, [](const std::string& node) {
+    return component_named_by(node) == "loadbalancer" || component_named_by(node) == "pooler";
+  });
+}
+
 class TroubleFinder {
  public:
   TroubleFinder(const History& history, const Report& report, std::string workload, std::vector<const Operation*> load)
@@ -97,10 +105,13 @@ class TroubleFinder {
     const std::string nodes = spoken_list({group.nodes.begin(), group.nodes.end()});
     if (one.is_late) {
       // The node need not be what they waited for.
-      group.text = fmt::format("{}{}{} {} answered late", share, nodes.empty() ? "" : " to ", nodes,
+      const char* const way = are_proxies(group.nodes) ? " through " : " to ";
+      group.text = fmt::format("{}{}{} {} answered late", share, nodes.empty() ? "" : way, nodes,
                                one.count == 1 ? "was" : "were");
     } else if (nodes.empty()) {
       group.text = share + " failed";
+    } else if (are_proxies(group.nodes)) {
+      group.text = fmt::format("{} through {} failed", share, nodes);
     } else {
       group.text = fmt::format("{} {} {}", nodes,
                                one.is_refusal       ? "refused"
@@ -115,6 +126,7 @@ class TroubleFinder {
     if (one.longest >= kLateAnswer) group.text += ", each for up to " + seconds_text(seconds(one.longest));
     const std::string elsewhere = served_elsewhere(one);
     group.text += elsewhere + ".";
+    if (error == "connection lost") group.lost_after_s = seconds(one.longest);
     group.is_partial = !elsewhere.empty() || !one.is_most();
     for (const ErrorExample& example : report_.errors) {
       if (example.workload == workload_ && example.error == error && example.exchange.size() > 1 && error != "timeout")
@@ -203,6 +215,16 @@ class TroubleFinder {
   std::vector<const Operation*> load_;
 };
 
+// Whether the load's own requests met the same as these probes, for at least half of their time.
+bool is_shown_by_load(const Trouble& probes, const std::vector<Trouble>& of_load) {
+  return std::ranges::any_of(of_load, [&](const Trouble& load) {
+    const Duration overlap =
+        std::min(probes.end, load.end + kLateAnswer) - std::max(probes.first, load.first - kLateAnswer);
+    return (probes.is_late || probes.error == load.error) && (load.is_most() || !probes.is_most()) &&
+           2 * overlap >= probes.end - probes.first;
+  });
+}
+
 // None unless a round failed. The check's own summary has the output.
 std::optional<RequestGroup> failed_rounds(const History& history, const CheckResult& check) {
   std::vector<RecordedRound> rounds;
@@ -229,15 +251,14 @@ std::vector<RequestGroup> failed_requests(const History& history, const Report& 
   // By: it is of the gravest failed check, and of its time; its node was running; the seconds of service that it took.
   std::multimap<std::tuple<bool, bool, bool, double>, RequestGroup, std::greater<>> ranked;
   for (const WorkloadTimeline& workload : report.timeline.workloads) {
-    // New connections count where they met something that the load's own requests did not.
-    std::set<std::uint16_t> errors_of_load;
+    std::vector<Trouble> of_load;
     for (const bool are_probes : {false, true}) {
       const TroubleFinder finder(
           history, report, workload.name,
           are_probes ? probes_of(history, workload.name) : operations_of(history, workload.name));
       for (const Trouble& one : finder.find()) {
-        if (are_probes && (errors_of_load.contains(one.error) || (one.is_late && !errors_of_load.empty()))) continue;
-        if (!are_probes) errors_of_load.insert(one.error);
+        if (are_probes && is_shown_by_load(one, of_load)) continue;
+        if (!are_probes) of_load.push_back(one);
         RequestGroup group = finder.described(one);
         const double share = static_cast<double>(one.count) / static_cast<double>(one.all);
         const bool is_in_time = failure && group.from_s < failure->until_s && group.until_s > failure->from_s;

@@ -1,6 +1,7 @@
 #pragma once
 // The requests that failed or were slow, grouped by workload, node and class of error. The answer starts from them.
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,9 +17,10 @@ struct RequestGroup {
   std::set<std::string> nodes = {};  // empty: not known
   double from_s = 0;
   double until_s = 0;
-  std::string text = {};    // "objectstore-1 refused 25 of 25 writes …"
-  std::string answer = {};  // to the first request with this class of error; may be empty
-  bool is_partial = false;  // other nodes served, or most requests were served
+  std::string text = {};                    // "objectstore-1 refused 25 of 25 writes …"
+  std::string answer = {};                  // to the first request with this class of error; may be empty
+  bool is_partial = false;                  // other nodes served, or most requests were served
+  std::optional<double> lost_after_s = {};  // if their connections ended: the longest wait until then
 };
 
 // The most telling first. The report needs its verdict, timeline and errors.

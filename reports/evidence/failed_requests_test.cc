@@ -61,6 +61,31 @@ TEST(FailedRequests, JoinNodesThatFailAlikeAndKeepDistantTimesApart) {
   EXPECT_NEAR(report.requests[1].from_s, 2, 0.01);
 }
 
+TEST(FailedRequests, DoNotBlameALoadBalancerForTheAnswerThatItPassedOn) {
+  const Report report = report_of_requests([](History& history, Operation& one, int at_ms) {
+    one.node = history.intern("loadbalancer-0");
+    if (at_ms >= 8000 && at_ms < 10'000) refuse_request(history, one);
+  });
+  EXPECT_EQ(report.requests.at(0).text,
+            "20 of 20 requests through loadbalancer-0 failed (\"status 503\") from 8.0 s to 9.9 s.");
+}
+
+TEST(FailedRequests, ProbesHaveARowUnlessTheLoadFailedAlikeInTheirTime) {
+  const auto rows_if_load_fails_until = [](int until_ms) {
+    return report_of_requests([&](History& history, Operation& one, int at_ms) {
+             Operation probe = one;
+             probe.function = Function::kConnect;
+             probe.node = 0;
+             if (at_ms >= 8000) refuse_request(history, probe);
+             history.probes.push_back(probe);
+             if (at_ms >= 8000 && at_ms < until_ms) refuse_request(history, one);
+           })
+        .requests;
+  };
+  EXPECT_EQ(rows_if_load_fails_until(30'000).size(), 1U);
+  EXPECT_THAT(rows_if_load_fails_until(11'000).at(0).text, testing::StartsWith("220 of 220 new connections failed"));
+}
+
 TEST(FailedRequests, HaveTheLastSnapshotOfTheirTime) {
   const auto state = [](int at_ms, const char* node, const char* text) {
     return Event{test_instant(milliseconds(at_ms)), EventKind::kNote, std::string(kServerStateNote) + node, text};
