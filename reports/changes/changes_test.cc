@@ -68,6 +68,19 @@ TEST_F(WhatChanged, WhatLastsComesFirstAndWhatAStartLogsComesLast) {
               HasSubstr("db-0, db-1 (warning, 8 like this, from 6.0 s (during \"kill shop-0\") to 13.0 s): no lock 6"));
 }
 
+TEST_F(WhatChanged, AnErrorThatLastsToTheEndOfTheOutageComesFirst) {
+  line(-5, "db-0", "ERROR: it has no quorum");
+  for (int s = 6; s < 14; ++s) {
+    line(s, "db-0", "ERROR: it has no quorum");
+    line(s, "db-1", "INFO: it waits for a leader");
+    if (s < 10) line(s, "db-1", "ERROR: a peer went away");
+    if (s > 11) line(s, "db-1", "WARNING: the queue is full");
+  }
+  EXPECT_THAT(messages(), ElementsAre("8 it has no quorum", "2 the queue is full", "4 a peer went away",
+                                      "8 it waits for a leader"));
+  EXPECT_EQ(first_changes(report_.changes).front()->message, "it has no quorum");
+}
+
 TEST_F(WhatChanged, AnOldPatternCountsOnlyIfItIsFarMoreFrequent) {
   line(2, "db-0", "ERROR: slow");
   for (int i = 0; i < 100; ++i) line(6 + 0.05 * i, "db-0", "ERROR: slow");

@@ -137,7 +137,7 @@ bool PatternCounts::has_changed(const Pattern& pattern) const {
 }
 
 std::vector<ChangeRow> PatternCounts::rows() const {
-  using Rank = std::tuple<bool, bool, bool, bool, bool, int, double, std::uint64_t, std::string>;
+  using Rank = std::tuple<int, bool, bool, bool, bool, bool, int, double, std::uint64_t, std::string>;
   std::multimap<Rank, ChangeRow> ranked;
   for (const auto& [key, pattern] : patterns_) {
     if (!has_changed(pattern)) continue;
@@ -145,7 +145,10 @@ std::vector<ChangeRow> PatternCounts::rows() const {
     const LogEntry& example = pattern.example;
     row.message = example.message();
     row.example = quotable(example.ending.empty() ? example.line : example.line + " … " + example.ending, SIZE_MAX);
-    row.is_routine = row.before > pattern.under_load && row.source == ChangeSource::kLog &&
+    // A start may log the same error, but not again and again until the outage ends.
+    const bool persists =
+        row.level != LogLevel::kInfo && pattern.slices.count() > 1 && pattern.slices[kOutageSlices - 1];
+    row.is_routine = !persists && row.before > pattern.under_load && row.source == ChangeSource::kLog &&
                      (row.level == LogLevel::kInfo || row.count < kManyTimes * row.before);
     // A node that no fault restarted did not write it because it started.
     if (pattern.under_load == 0 && periods_.onset_s && row.first_s <= *periods_.onset_s &&
@@ -156,7 +159,8 @@ std::vector<ChangeRow> PatternCounts::rows() const {
     const bool is_on_node = std::ranges::find_first_of(row.nodes, periods_.nodes) != row.nodes.end();
     row.is_aside = row.is_routine || is_mere_field(row) || (!lasts && !is_near && row.level == LogLevel::kInfo) ||
                    (row.first_s > periods_.aftermath_s && row.source == ChangeSource::kLog);
-    Rank rank{row.is_routine,
+    Rank rank{persists && !row.is_aside ? -static_cast<int>(row.level) : 0,
+              row.is_routine,
               row.is_aside,
               !lasts,
               !lasts && !is_near,
