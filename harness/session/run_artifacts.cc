@@ -228,17 +228,8 @@ RunRecord::Engine harness_engine(const std::string& broken) {
 Result<std::vector<RunRecord::KnownDefect>> known_defects_of(const language::Plan& plan,
                                                              const std::vector<RunRecord::Engine>& engines) {
   std::vector<RunRecord::KnownDefect> defects;
-  for (const language::KnownDefect& declared : plan.known_defects) {
-    RunRecord::KnownDefect defect{.server = *declared.server,
-                                  .versions = *declared.versions,
-                                  .checks = *declared.checks,
-                                  .about = *declared.about,
-                                  .upstream = declared.upstream ? **declared.upstream : ""};
-    if (declared.classes) defect.classes = **declared.classes;
-    if (declared.log) defect.log = **declared.log;
-    defect.after_unknown_write = declared.after_unknown_write && **declared.after_unknown_write;
-    defects.push_back(CHAMBER_TRY(with_version_that_ran(std::move(defect), engines)));
-  }
+  for (const language::KnownDefect& declared : plan.known_defects)
+    defects.push_back(CHAMBER_TRY(recorded_defect(declared, engines)));
   return defects;
 }
 

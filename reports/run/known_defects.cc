@@ -5,9 +5,12 @@
 #include <algorithm>
 #include <fstream>
 #include <optional>
+#include <set>
+#include <tuple>
 
 #include "fixtures/servers/version.h"
 #include "harness/base/text.h"
+#include "reports/run/catalogue_defects.h"
 #include "scenarios/language/scenario.h"
 
 namespace chamber {
@@ -21,16 +24,20 @@ bool is_its_failed_check(const KnownDefect& defect, const CheckResult& result) {
          });
 }
 
-// Everything that the defect states must match.
-bool explains(const KnownDefect& defect, const Report& report, const CheckResult& result) {
+// Everything that the defect states must match, apart from its log text.
+bool fits_check(const KnownDefect& defect, const CheckResult& result) {
   if (!defect.affected || !is_its_failed_check(defect, result) || result.failed_before_fault) return false;
-  if (!defect.log.empty() && std::ranges::count(report.logged_defect_texts, defect.log) == 0) return false;
   if (result.violations.empty()) return defect.classes.empty() && !defect.after_unknown_write;
   return std::ranges::all_of(result.violations, [&](const Violation& found) {
     if (found.excused == found.count) return true;
     return (defect.classes.empty() || std::ranges::count(defect.classes, to_string(found.type)) > 0) &&
            (!defect.after_unknown_write || found.after_unknown_write == found.count);
   });
+}
+
+bool explains(const KnownDefect& defect, const Report& report, const CheckResult& result) {
+  return fits_check(defect, result) &&
+         (defect.log.empty() || std::ranges::contains(report.logged_defect_texts, defect.log));
 }
 
 bool is_explained(const Report& report, const CheckResult& result) {
@@ -101,6 +108,33 @@ DefectFinding finding_of(const KnownDefect& defect, const Report& report) {
                  fmt::format("A known defect does not apply to {}, which is outside the affected versions", ran));
 }
 
+// The failed checks that the scenario's own defects do not explain, each with the workload in place of a load's `as`.
+std::vector<CheckResult> unexplained_failures(const Report& report) {
+  std::vector<CheckResult> failed;
+  for (CheckResult result : report.verdict.results) {
+    if (result.judgement != Judgement::kFail || is_explained(report, result)) continue;
+    const std::string subject = result.subject();
+    for (int i = 0; !subject.empty(); ++i) {
+      const std::string workload = report.plan.at(fmt::format("load[{}].workload", i));
+      if (workload.empty()) break;
+      if (report.plan.at(fmt::format("load[{}].as", i)) == subject)
+        result.check = text::replaced(result.check, " " + subject, " " + workload);
+    }
+    failed.push_back(std::move(result));
+  }
+  return failed;
+}
+
+// As has_faults_like() takes them.
+std::vector<std::string> planned_faults(const PlanValues& plan) {
+  std::vector<std::string> faults;
+  for (const auto& [index, fault] : plan.faults) {
+    faults.push_back(fmt::format("{} {} to=[{}]", fault.kind, fault.target.substr(0, fault.target.find(',')),
+                                 text::replaced(fault.to, " ", "")));
+  }
+  return faults;
+}
+
 }  // namespace
 
 // An engine may consist of several servers: "postgresql+patroni" has the version "15.20 + 3.1.2". The last engine
@@ -123,6 +157,44 @@ Result<KnownDefect> with_version_that_ran(KnownDefect defect, const std::vector<
   defect.ran = version ? version->text() : "";
   defect.affected = version && affected.allows(*version);
   return defect;
+}
+
+Result<KnownDefect> recorded_defect(const language::KnownDefect& declared,
+                                    const std::vector<RunRecord::Engine>& engines) {
+  KnownDefect defect{.server = *declared.server,
+                     .versions = *declared.versions,
+                     .checks = *declared.checks,
+                     .about = *declared.about,
+                     .upstream = declared.upstream ? **declared.upstream : ""};
+  if (declared.classes) defect.classes = **declared.classes;
+  if (declared.log) defect.log = **declared.log;
+  defect.after_unknown_write = declared.after_unknown_write && **declared.after_unknown_write;
+  return with_version_that_ran(std::move(defect), engines);
+}
+
+Result<std::vector<std::string>> undeclared_defects(const std::filesystem::path& folder, const Report& report) {
+  const std::vector<CheckResult> failed = unexplained_failures(report);
+  std::vector<std::string> sentences;
+  if (failed.empty() || has_deliberate_breakage(report.record)) return sentences;
+  std::vector<CatalogueDefect> listed = CHAMBER_TRY(catalogue_defects());
+  std::ranges::stable_sort(listed, {}, &CatalogueDefect::is_inherited);
+  const std::vector<std::string> faults = planned_faults(report.plan);
+  std::set<std::tuple<std::string, std::string, std::string>> named;  // several scenarios can declare one defect
+  for (const CatalogueDefect& one : listed) {
+    const KnownDefect defect = CHAMBER_TRY(recorded_defect(one.declared, report.record.engines));
+    // An abandoned write shows in the history, whatever caused it. The name of a check alone is not enough.
+    const bool has_trigger = (!defect.log.empty() || !one.faults.empty()) && has_faults_like(one.faults, faults);
+    if (!defect.after_unknown_write && !has_trigger) continue;
+    std::vector<std::string> checks;
+    for (const CheckResult& result : failed) {
+      if (fits_check(defect, result)) checks.push_back('"' + result.check + '"');
+    }
+    if (checks.empty() || (!defect.log.empty() && !is_in_logs(folder, defect.log))) continue;
+    if (!named.emplace(defect.server, defect.log, defect.after_unknown_write ? "" : defect.about).second) continue;
+    sentences.push_back(fmt::format("The failure of {} fits a known defect, which the scenario {} declares: {}.",
+                                    fmt::join(checks, " and "), one.scenario, description_of(defect)));
+  }
+  return sentences;
 }
 
 std::vector<std::string> logged_defect_texts(const std::filesystem::path& folder, const RunRecord& record) {

@@ -9,6 +9,10 @@
 
 #include "reports/run/report.h"
 
+namespace chamber::language {
+struct KnownDefect;
+}  // namespace chamber::language
+
 namespace chamber {
 
 // Empty if it did not run.
@@ -17,6 +21,15 @@ namespace chamber {
 // Fills in `ran` and `affected`. Returns kInput when `versions` is not a version requirement.
 [[nodiscard]] Result<RunRecord::KnownDefect> with_version_that_ran(RunRecord::KnownDefect defect,
                                                                    const std::vector<RunRecord::Engine>& engines);
+
+// The same for a defect as a scenario states it.
+[[nodiscard]] Result<RunRecord::KnownDefect> recorded_defect(const language::KnownDefect& declared,
+                                                             const std::vector<RunRecord::Engine>& engines);
+
+// For Report::undeclared_defects: a sentence for each defect of the catalogue that fits a failed check which the run's
+// own scenario does not explain. No verdict and no acceptance depends on it.
+[[nodiscard]] Result<std::vector<std::string>> undeclared_defects(const std::filesystem::path& folder,
+                                                                  const Report& report);
 
 // For Report::logged_defect_texts.
 [[nodiscard]] std::vector<std::string> logged_defect_texts(const std::filesystem::path& folder,

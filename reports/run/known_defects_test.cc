@@ -239,5 +239,53 @@ TEST_F(KnownDefects, ExplainOnlyWhatMatchesAllTheirConditions) {
   }
 }
 
+// With the scenarios of the catalogue, none of which is this run's.
+class UndeclaredDefects : public KnownDefects {
+ protected:
+  void SetUp() override {
+    report_.record.engines = {{"objectstore", "minio", "RELEASE.2025-09-07T16-13-09Z", "", {}},
+                              {"postgres", "postgresql+patroni", "15.20 + 4.1.6", "", {}}};
+  }
+  std::vector<std::string> named() {
+    return report_.undeclared_defects = undeclared_defects(folder_ / "", report_).value();
+  }
+
+  TestFolder folder_;
+};
+
+TEST_F(UndeclaredDefects, AreNamedOnceWithoutExcusingTheRun) {
+  report_.plan.by_path = {{"load[0].workload", "objectstore.put_get"}, {"load[0].as", "uploads"}};
+  add_check("availability uploads", Judgement::kFail);
+  add_check("linearizable uploads", Judgement::kFail).violations = {{.type = ViolationClass::kLost, .count = 2}};
+  EXPECT_THAT(named(), IsEmpty());
+  report_.verdict.results.back().violations.front().after_unknown_write = 2;
+  EXPECT_THAT(named(),
+              ElementsAre(AllOf(HasSubstr("objectstore-overwrite-abandoned"), Not(HasSubstr("availability")))));
+  EXPECT_THAT((std::vector{verdict_table(report_, {.width = 1000}), render_html(report_), render_markdown(report_)}),
+              Each(HasSubstr("abandons an overwrite")));
+  EXPECT_EQ(known_defect_of(report_), "");
+  EXPECT_EQ(attempt().status, Status::kFailed);
+  report_.record.engines.front().version = "RELEASE.2025-10-15T17-29-55Z";
+  EXPECT_THAT(named(), IsEmpty());
+}
+
+TEST_F(UndeclaredDefects, NeedTheirLogText) {
+  add_check("nodes recovered", Judgement::kFail);
+  EXPECT_THAT(named(), IsEmpty());
+  std::filesystem::create_directory(folder_ / "logs");
+  std::ofstream(folder_ / "logs/postgres-0.patroni.log") << "0/5 is ahead of the WAL flush position of this server\n";
+  EXPECT_THAT(named(), ElementsAre(HasSubstr("postgres-timeline-reused")));
+  declare("patroni", ">=4", {"nodes recovered"});
+  EXPECT_THAT(named(), IsEmpty()) << "the scenario explains it";
+}
+
+TEST_F(UndeclaredDefects, OrElseTheFaultsOfTheirScenario) {
+  add_check("served_again objectstore.put_get", Judgement::kFail);
+  report_.plan.faults[0] = {"", "", "", "kill", 5, "postgres.primary"};
+  EXPECT_THAT(named(), IsEmpty());
+  report_.plan.faults[0].target = "objectstore-1, objectstore-2";
+  EXPECT_THAT(named(), ElementsAre(HasSubstr("objectstore-lock-outlives-node")));
+}
+
 }  // namespace
 }  // namespace chamber

@@ -17,7 +17,8 @@ Result<PlanValues> read_plan_values(const std::filesystem::path& file) {
   for (const language::FaultEntry& fault : plan.faults) {
     values.faults.try_emplace(values.faults.size(), fault.as ? **fault.as : "",
                               language::text_of(fault.parameters, "command"),
-                              language::text_of(fault.parameters, "undo"), *fault.kind);
+                              language::text_of(fault.parameters, "undo"), *fault.kind, seconds(fault.longest()),
+                              fault.target ? **fault.target : "", language::text_of(fault.parameters, "to"));
   }
   values.failover_rules = language::failover_rules(plan, CHAMBER_TRY(load_budgets(file.parent_path(), {})));
   values.tuning_note = language::tuning_note(plan.stack);

@@ -35,6 +35,9 @@ struct PlanValues {
     std::string command;
     std::string undo;
     std::string kind = {};
+    double length_s = 0;  // its `for`
+    std::string target = {};
+    std::string to = {};
   };
   std::map<std::size_t, Fault> faults = {};  // by the index that the history has
 

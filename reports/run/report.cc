@@ -85,6 +85,9 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
         std::ranges::count(history.probes, history.find_name(workload.name).value_or(0), &Operation::workload));
   }
   report.logged_defect_texts = logged_defect_texts(folder, report.record);
+  const auto defects = undeclared_defects(folder, report);
+  report.undeclared_defects =
+      defects ? *defects : std::vector{"The known defects could not be read: " + defects.error().message()};
   report.timeline.lags = lag_timelines(history, report.verdict);
   report.commands = command_timelines(history, report.verdict, report.plan);
   report.faults = named_faults(history, report.plan);

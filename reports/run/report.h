@@ -41,6 +41,7 @@ struct Report {
   std::vector<RequestGroup> requests = {};
   std::string server_state = {};
   std::vector<language::LostLeader> lost_leaders = {};
+  std::vector<std::string> undeclared_defects = {};  // see known_defects.h
 };
 
 // Names inside a run folder.

@@ -213,4 +213,14 @@ void apply_extends(Node& root, const fs::path& file, const std::vector<fs::path>
   Extension(std::move(different), mistakes).apply(root, {file, 0});
 }
 
+Result<document::Node> read_extended(const std::filesystem::path& file, std::vector<std::filesystem::path> folders) {
+  document::Mistakes mistakes;
+  std::optional<document::Node> root = document::parse(CHAMBER_TRY(document::read_text(file)), file.string(), mistakes);
+  folders.insert(folders.begin(), std::filesystem::absolute(file).parent_path().parent_path());
+  if (root && root->kind != document::Node::Kind::kMap) document::add_unexpected(*root, "a scenario", mistakes);
+  if (root) apply_extends(*root, file, folders, mistakes);
+  CHAMBER_CHECK(mistakes.result());
+  return *std::move(root);
+}
+
 }  // namespace chamber::language

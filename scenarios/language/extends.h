@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/base/result.h"
 #include "harness/document/mistakes.h"
 #include "harness/document/node.h"
 
@@ -26,5 +27,9 @@ namespace chamber::language {
 // team's scenario can extend its namesake of ours. Missing files and circles are mistakes.
 void apply_extends(document::Node& root, const std::filesystem::path& file,
                    const std::vector<std::filesystem::path>& folders, document::Mistakes& mistakes);
+
+// The file with what it extends.
+[[nodiscard]] Result<document::Node> read_extended(const std::filesystem::path& file,
+                                                   std::vector<std::filesystem::path> folders);
 
 }  // namespace chamber::language

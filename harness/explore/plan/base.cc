@@ -41,7 +41,7 @@ std::string service_scenario(const language::ComponentSpec& service) {
 Result<Node> read_like(const std::string& like) {
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const auto file = catalogue.find(like);
-  if (file) return read_extended(*file, catalogue.folders());
+  if (file) return language::read_extended(*file, catalogue.folders());
   const language::ComponentSpec* const service = language::standard_vocabulary().component(like);
   const bool is_service = service != nullptr && service->declaration;
   if (!is_service && !like.starts_with("parts/")) return std::unexpected(file.error());
@@ -241,16 +241,6 @@ std::set<std::string> with_needs(const std::string& component, const language::R
     }
   }
   return all;
-}
-
-Result<Node> read_extended(const std::filesystem::path& file, std::vector<std::filesystem::path> folders) {
-  document::Mistakes mistakes;
-  std::optional<Node> root = document::parse(CHAMBER_TRY(document::read_text(file)), file.string(), mistakes);
-  folders.insert(folders.begin(), std::filesystem::absolute(file).parent_path().parent_path());
-  if (root && root->kind != Node::Kind::kMap) document::add_unexpected(*root, "a scenario", mistakes);
-  if (root) language::apply_extends(*root, file, folders, mistakes);
-  CHAMBER_CHECK(mistakes.result());
-  return *std::move(root);
 }
 
 Result<Base> read_base(const SpaceRequest& request, const language::Reader& reader) {

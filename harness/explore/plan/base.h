@@ -24,8 +24,4 @@ struct Base {
 // The component, and those of the stack that it needs directly or indirectly.
 [[nodiscard]] std::set<std::string> with_needs(const std::string& component, const language::ResolvedStack& stack);
 
-// The file with what it extends.
-[[nodiscard]] Result<document::Node> read_extended(const std::filesystem::path& file,
-                                                   std::vector<std::filesystem::path> folders);
-
 }  // namespace chamber::explore
