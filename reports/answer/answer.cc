@@ -59,11 +59,10 @@ std::string lower_bound_sentence(const Report& report) {
   return is_missed ? "On your platform the downtime is at least as long." : "";
 }
 
-std::string data_sentences(const Verdict& verdict, const std::string& headline) {
+std::string data_sentences(const Report& report, const std::string& headline) {
+  const Verdict& verdict = report.verdict;
   std::string text;
-  for (const DataLoss& loss : data_loss(verdict)) {
-    if (!loss.losses.empty()) add_sentence(text, fmt::format("{} lost {}.", loss.subject, losses_text(loss.losses)));
-  }
+  for (const DataLoss& loss : data_loss(verdict)) add_sentence(text, measured_loss_sentences(loss));
   for (const Symptom& loss : losses_of(verdict)) {
     if (verdict.losses_of(loss.check->subject()).losses.empty() || !loss.check->not_enforced.empty())
       add_sentence(text, loss_details(loss, headline.find(loss.text) != std::string::npos));
@@ -74,7 +73,9 @@ std::string data_sentences(const Verdict& verdict, const std::string& headline) 
       found.push_back(symptom.text);
   }
   add_sentence(text, first_sentences(found));
-  add_sentence(text, intact_data_sentences(verdict));
+  for (const WorkloadTimeline& workload : report.timeline.workloads)
+    add_sentence(text, wrong_object_sentences(workload));
+  add_sentence(text, intact_data_sentences(report));
   if (!text.empty() || std::ranges::any_of(symptoms_of(verdict), &Symptom::is_of_data)) return text;
   return std::ranges::any_of(verdict.results, [](const CheckResult& check) { return check.kind().is_of_data(); })
              ? "No enforced check confirmed that the data is intact."
@@ -183,7 +184,8 @@ RunDiagnosis diagnosis_after(const FailedStep& step, const Report& report, const
     return diagnosis;
   }
   const std::string loss = headline_with_loss(report, "");
-  return {step.sentence + (loss.empty() ? "" : " " + std::string(text::trim_end(loss, " ")))};
+  return diagnose_lost_connection(report,
+                                  step.sentence + (loss.empty() ? "" : " " + std::string(text::trim_end(loss, " "))));
 }
 
 RunAnswer::Line tested_line(const Report& report) {
@@ -242,7 +244,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add_line(requests_line(report, has_passed));
   add("Server state", has_passed ? "" : report.server_state);
   add("Steps", step_sentences(report));
-  add("Data", data_sentences(report.verdict, answer.headline));
+  add("Data", data_sentences(report, answer.headline));
   RunAnswer::Line rows{"What changed", ""};
   for (const ChangeRow* const row : first_changes(report.changes)) {
     if (!has_passed) rows.items.push_back(change_text(*row));
@@ -257,6 +259,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   add("Not enforced", tolerated_sentences(report.verdict));
   add("Undecided", undecided_sentences(report.verdict, answer.headline, !step.sentence.empty()));
   add("Evidence", diagnosis.evidence);
+  for (const std::string& defect : report.undeclared_defects) add("Known defect", defect);
   add_line(tested_line(report));
   add("To accept", acceptance_sentence(report));
   add("Next step", diagnosis.next);

@@ -10,6 +10,7 @@
 
 #include "chaos/fault.h"
 #include "harness/cell/found.h"
+#include "harness/check/safety/key_record.h"
 #include "reports/answer/observations.h"
 #include "reports/format/figures.h"
 #include "reports/logs/log_line.h"
@@ -108,6 +109,33 @@ std::string failover_warning(const RunRecord& record, const std::string& workloa
 }
 
 }  // namespace
+
+std::string measured_loss_sentences(const DataLoss& loss) {
+  if (loss.losses.empty()) return "";
+  std::string text = fmt::format("{} lost {}.", loss.subject, losses_text(loss.losses));
+  const Violation* const lost = loss.checks.front()->violation(ViolationClass::kLost);
+  if (lost == nullptr || std::ranges::any_of(loss.losses, &Loss::is_restore)) return text;
+  std::uint64_t measured = 0;
+  for (const Loss& one : loss.losses) measured += one.count;
+  if (lost->count == measured) return text;
+  return fmt::format("{} The checks count {}, because they {}.", text, count_text(lost->count),
+                     lost->count < measured ? "leave out the lost writes that a later one had overwritten"
+                                            : "look at each key by itself");
+}
+
+std::string wrong_object_sentences(const WorkloadTimeline& workload) {
+  std::string text;
+  for (const ErrorCount& error : workload.errors) {
+    if (error.error != kDeniedObject && error.error != "torn object") continue;
+    const std::string first = fmt::format("{:.1f} s", error.first_s);
+    const std::string last = fmt::format("{:.1f} s", error.last_s);
+    add_sentence(text, fmt::format("{} of {} got {}, {}.", plural(error.count, "read"), workload.name,
+                                   error.error == kDeniedObject ? "\"not found\" for an acknowledged object"
+                                                                : "an object that was cut short or mixed",
+                                   first == last ? "at " + first : fmt::format("from {} to {}", first, last)));
+  }
+  return text;
+}
 
 std::string loss_details(const Symptom& loss, bool is_counted) {
   const CheckResult& check = *loss.check;

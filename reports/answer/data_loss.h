@@ -1,13 +1,19 @@
-// What the answer says about lost writes. Each function takes a symptom of losses_of().
+// What the answer says about lost writes and missing objects. A `Symptom` here is one of losses_of().
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "harness/result/data_loss.h"
 #include "reports/answer/symptoms.h"
 #include "reports/run/report.h"
 
 namespace chamber {
+
+// The loss to each fault, and why the checks have another count, if they do. Empty if none was measured.
+[[nodiscard]] std::string measured_loss_sentences(const DataLoss& loss);
+// The reads that failed because an object was missing or damaged. The checks can excuse them during a fault.
+[[nodiscard]] std::string wrong_object_sentences(const WorkloadTimeline& workload);
 
 // How many of how many, when they were written, and how many of them are excused. `is_counted`: the headline has
 // their number.

@@ -9,6 +9,7 @@
 #include "harness/check/events/event_notes.h"
 #include "harness/document/quantity.h"
 #include "reports/answer/data_loss.h"
+#include "reports/answer/idle_timeout.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
 #include "reports/answer/zones.h"
@@ -146,6 +147,8 @@ RunDiagnosis diagnose_failure(const Report& report, const Conclusion& conclusion
   }
   const Symptom& gravest = symptoms.front();
   RunDiagnosis diagnosis = diagnose_symptom(report, gravest);
+  if (diagnosis.evidence.empty() && diagnosis.next.empty() && !gravest.is_of_data())
+    diagnosis = diagnose_lost_connection(report, diagnosis.headline);
   if (const std::string defect = known_defect_of(report); !defect.empty()) {
     // This advice is about the defect itself, and has the evidence and the setting that avoids it.
     const OutageSpan* const outage = gravest.check->is("outage") ? deciding_outage(report, gravest) : nullptr;
@@ -321,6 +324,12 @@ RunDiagnosis diagnose_pass(const Report& report) {
 }
 
 }  // namespace
+
+RunDiagnosis diagnose_lost_connection(const Report& report, std::string headline) {
+  const std::optional<IdleTimeoutAdvice> advice = idle_timeout_advice(report);
+  if (!advice) return {std::move(headline)};
+  return {std::move(headline), advice->evidence, advice->next, command_setting(report, advice->overrides)};
+}
 
 RunDiagnosis diagnose_run(const Report& report, const Conclusion& conclusion) {
   if (conclusion.judgement == Judgement::kPass) return diagnose_pass(report);

@@ -15,5 +15,7 @@ struct RunDiagnosis {
 };
 
 [[nodiscard]] RunDiagnosis diagnose_run(const Report& report, const Conclusion& conclusion);
+// Only the headline, unless a timeout explains a lost connection.
+[[nodiscard]] RunDiagnosis diagnose_lost_connection(const Report& report, std::string headline);
 
 }  // namespace chamber

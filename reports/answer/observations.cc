@@ -9,6 +9,7 @@
 #include "chaos/fault.h"
 #include "harness/base/text.h"
 #include "harness/base/utf8.h"
+#include "harness/check/safety/key_record.h"
 #include "harness/result/data_loss.h"
 #include "reports/answer/symptoms.h"
 #include "reports/evidence/outage_spans.h"
@@ -126,8 +127,12 @@ std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& 
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }
 
-// Every check that forbids stale reads passed, and there is one.
-bool were_reads_fresh(const std::vector<const CheckResult*>& checks) {
+// Every check that forbids stale reads passed, and there is one. No read missed an object either.
+bool were_reads_fresh(const Timeline& timeline, const std::vector<const CheckResult*>& checks) {
+  const auto workload = std::ranges::find(timeline.workloads, checks.front()->subject(), &WorkloadTimeline::name);
+  if (workload != timeline.workloads.end() &&
+      std::ranges::contains(workload->errors, kDeniedObject, &ErrorCount::error))
+    return false;
   bool verified = false;
   for (const CheckResult* const check : checks) {
     if (!check->is("no_stale_reads") && !check->is("linearizable")) continue;
@@ -203,7 +208,8 @@ std::string downtime_sentences(const Report& report, const std::string& told) {
   return text;
 }
 
-std::string intact_data_sentences(const Verdict& verdict) {
+std::string intact_data_sentences(const Report& report) {
+  const Verdict& verdict = report.verdict;
   std::map<std::string, std::vector<const CheckResult*>> by_workload;
   for (const CheckResult& check : verdict.results) {
     if (check.kind().is_of_data()) by_workload[subject_of_check(check)].push_back(&check);
@@ -221,8 +227,9 @@ std::string intact_data_sentences(const Verdict& verdict) {
     } else if (limit != checks.end() && (*limit)->judgement == Judgement::kPass && (*limit)->budget) {
       by_claim[fmt::format("The data loss (RPO) was {}", budget_text(*(*limit)->budget).observed)].push_back(workload);
     } else if (loss.state == LossState::kNone) {
-      by_claim[were_reads_fresh(checks) ? "No data was lost and no read was stale" : "No data was lost"].push_back(
-          workload);
+      by_claim[were_reads_fresh(report.timeline, checks) ? "No data was lost and no read was stale"
+                                                         : "No data was lost"]
+          .push_back(workload);
     } else if (all_passed && loss.state != LossState::kUnknown && loss.state != LossState::kLost) {
       const auto remarked = std::ranges::find_if(checks, [](const CheckResult* one) { return !one->remark.empty(); });
       if (remarked != checks.end()) {

@@ -14,7 +14,7 @@ namespace chamber {
 // It does not repeat a length that is in `told`.
 [[nodiscard]] std::string downtime_sentences(const Report& report, const std::string& told);
 // Only what checks have verified: "No data was lost in vault.register."
-[[nodiscard]] std::string intact_data_sentences(const Verdict& verdict);
+[[nodiscard]] std::string intact_data_sentences(const Report& report);
 
 // The workload of the gravest failed check, or else the one that suffered most. Null without a workload.
 [[nodiscard]] const WorkloadTimeline* leading_workload(const Report& report);

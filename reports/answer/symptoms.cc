@@ -19,11 +19,22 @@ bool counts_writes(const Violation* found) {
   return found != nullptr && found->type <= ViolationClass::kInvented;
 }
 
-Symptom write_symptom(const CheckResult& check, const Violation& found) {
+// The workload's count, whichever check found the loss. What a restore took back is no part of a failure.
+std::uint64_t lost_writes_of(const Verdict& verdict, const CheckResult& check, const Violation& lost) {
+  if (check.judgement != Judgement::kFail)
+    return std::max(lost.count, data_loss(verdict, check.subject()).writes.value_or(0));
+  const LossList list = verdict.losses_of(check.subject());
+  std::uint64_t measured = 0;
+  for (const Loss& loss : list.losses) measured += loss.is_restore ? 0 : loss.count;
+  return std::max(lost.count, measured);
+}
+
+Symptom write_symptom(const Verdict& verdict, const CheckResult& check, const Violation& found) {
+  const std::uint64_t count = found.type == ViolationClass::kLost ? lost_writes_of(verdict, check, found) : found.count;
   const auto symptom = [&](std::string_view noun, std::string_view fate) {
     return Symptom{&check, &found, found.type,
-                   fmt::format("{} of {} {} {}.", plural(found.count, noun), subject_of_check(check),
-                               found.count == 1 ? "was" : "were", fate)};
+                   fmt::format("{} of {} {} {}.", plural(count, noun), subject_of_check(check),
+                               count == 1 ? "was" : "were", fate)};
   };
   if (found.type == ViolationClass::kLost) return symptom("acknowledged write", "lost");
   if (found.type == ViolationClass::kDuplicated)
@@ -55,11 +66,11 @@ std::string finding_text(const CheckResult& check, const Violation* found) {
   return counts_reads ? plural(found->count, "read") + " missed an earlier write" : check.summary;
 }
 
-Symptom symptom_of(const CheckFailure& failure) {
+Symptom symptom_of(const Verdict& verdict, const CheckFailure& failure) {
   const CheckResult& check = *failure.check;
   const Violation* const found = failure.violation;
   const CheckKind& kind = check.kind();
-  if (counts_writes(found) && !kind.has(CheckKind::kLimitsLoss)) return write_symptom(check, *found);
+  if (counts_writes(found) && !kind.has(CheckKind::kLimitsLoss)) return write_symptom(verdict, check, *found);
   const std::string finding = finding_text(check, found);
   if (kind.failure.empty()) {
     return {&check, found, ViolationClass::kOther,
@@ -97,7 +108,7 @@ std::vector<Symptom> symptoms_where(const Verdict& verdict, bool (*wanted)(const
   std::vector<Symptom> all;
   for (const CheckResult& check : verdict.results) {
     if (!wanted(check)) continue;
-    std::ranges::transform(failures(check), std::back_inserter(all), symptom_of);
+    for (const CheckFailure& failure : failures(check)) all.push_back(symptom_of(verdict, failure));
   }
   return gravest_first(std::move(all));
 }
@@ -126,11 +137,7 @@ std::vector<Symptom> losses_of(const Verdict& verdict) {
   for (const DataLoss& loss : data_loss(verdict)) {
     if (loss.writes.value_or(0) == 0) continue;
     const CheckResult& check = *loss.checks.front();
-    const Violation& lost = *check.violation(ViolationClass::kLost);
-    Violation all_lost = lost;
-    // A check that fails is quoted with its own count.
-    if (check.judgement != Judgement::kFail) all_lost.count = *loss.writes;
-    all.push_back({&check, &lost, lost.type, write_symptom(check, all_lost).text});
+    all.push_back(write_symptom(verdict, check, *check.violation(ViolationClass::kLost)));
   }
   return gravest_first(std::move(all));
 }
