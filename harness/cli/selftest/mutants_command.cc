@@ -10,6 +10,7 @@
 #include "harness/session/wire_format.h"
 #include "matrix/assess/assessment.h"
 #include "scenarios/language/catalogue.h"
+#include "scenarios/language/times/limit_scope.h"
 #include "scenarios/mutants/mutation.h"
 #include "scenarios/words/words.h"
 

@@ -23,6 +23,7 @@
 #include "harness/process/error_json.h"
 #include "harness/process/session_share.h"
 #include "harness/session/host/hosted_cell.h"
+#include "harness/session/wire_format.h"
 
 namespace chamber {
 namespace {

@@ -6,6 +6,7 @@
 
 #include "fixtures/platform/files/file_node.h"
 #include "harness/cell/substrates.h"
+#include "harness/cell/target_list.h"
 #include "harness/check/data/filled_data.h"
 #include "harness/net/auth/masking.h"
 #include "scenarios/language/tuning/tuning.h"
