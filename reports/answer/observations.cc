@@ -204,6 +204,9 @@ std::string downtime_sentences(const Report& report, const std::string& told) {
     }
   }
   add_sentence(text, others);
+  for (const auto& [workload, early_s] : report.down_before_fault_s) {
+    add_sentence(text, fmt::format("{} was failing {} before the first fault.", workload, seconds_text(early_s)));
+  }
   if (!up.empty()) add_sentence(text, spoken_list(up) + " had no outage.");
   return text;
 }

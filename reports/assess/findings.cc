@@ -41,7 +41,13 @@ class RunAssessor {
     add_losses();
     add_failed_checks();
     add_failover_at_stall();
-    if (outage_ != nullptr && outcome_.no_verdict.empty()) add_outage();
+    for (const auto& [workload, early_s] : report_.down_before_fault_s) {
+      add(FindingKind::kFailingBefore, early_s,
+          fmt::format("{} was failing before any fault, for {}, so the run cannot show this failure's effect.",
+                      workload, seconds_text(early_s)));
+      outcome_.down_s.reset();
+    }
+    if (outage_ != nullptr && outcome_.no_verdict.empty() && report_.down_before_fault_s.empty()) add_outage();
   }
 
  private:
@@ -108,7 +114,7 @@ class RunAssessor {
 
   void add_failover_at_stall() {
     const auto saw_it = [](const CheckResult& check) { return check.is("roles_kept") && check.would_fail(); };
-    if (std::ranges::none_of(report_.verdict.results, saw_it)) return;
+    if (std::ranges::none_of(report_.verdict.results, saw_it) || !report_.down_before_fault_s.empty()) return;
     add(FindingKind::kStall, 1,
         fmt::format("That caused a failover, with an outage of {}.", seconds_text(outcome_.down_s.value_or(0))));
   }
@@ -154,7 +160,7 @@ bool is_grave(const AssessFinding& finding) {
 }  // namespace
 
 std::string_view AssessFinding::kind_name() const {
-  constexpr std::array kNames{"data", "stayed_down", "stall", "no_alert", "outage"};
+  constexpr std::array kNames{"data", "stayed_down", "failing_before_any_fault", "stall", "no_alert", "outage"};
   return kNames.at(std::to_underlying(kind));
 }
 

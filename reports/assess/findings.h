@@ -11,7 +11,7 @@ namespace chamber {
 
 struct AssessFinding {
   // In the order of their rank.
-  enum class Kind : std::uint8_t { kData, kStayedDown, kStall, kNoAlert, kOutage };
+  enum class Kind : std::uint8_t { kData, kStayedDown, kFailingBefore, kStall, kNoAlert, kOutage };
 
   Kind kind = Kind::kOutage;
   std::string failure;  // "postgres-dies"

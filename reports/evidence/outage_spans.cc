@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "harness/check/baseline/baseline.h"
+#include "harness/check/baseline/early_outage.h"
 #include "harness/check/recovery/self_heals.h"
 #include "harness/check/service/kinds.h"
 #include "harness/check/service/outage.h"
@@ -62,6 +63,8 @@ void measure_partial(const History& history, const std::string& workload, const 
 void add_outage_spans(const History& history, const std::filesystem::path& folder, Report& report) {
   const std::optional<History> stuck = with_stuck_conflicts_failed(history);
   const History& judged = stuck ? *stuck : history;
+  for (const Window& early : early_outages(judged))
+    report.down_before_fault_s[early.what] = seconds(end_of_baseline(judged) - early.from);
   std::optional<OutageSplitter> splitter;  // reads the logs
   for (WorkloadTimeline& workload : report.timeline.workloads) {
     const std::vector<const Operation*> load = load_in_order(operations_of(judged, workload.name));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -41,7 +42,8 @@ struct Report {
   std::vector<RequestGroup> requests = {};
   std::string server_state = {};
   std::vector<language::LostLeader> lost_leaders = {};
-  std::vector<std::string> undeclared_defects = {};  // see known_defects.h
+  std::map<std::string, double> down_before_fault_s = {};  // by workload; see early_outage.h
+  std::vector<std::string> undeclared_defects = {};        // see known_defects.h
 };
 
 // Names inside a run folder.

@@ -15,6 +15,7 @@
 #include "scenarios/language/steps/promql.h"
 #include "scenarios/words/accepted_loss.h"
 #include "scenarios/words/check_word.h"
+#include "scenarios/words/lost_leaders.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -75,7 +76,7 @@ Result<std::vector<Check>> self_heals(const CheckRequest& request) {
   const auto run = [workload = request.subject()](const History& history) {
     return check_self_heals(history, workload);
   };
-  return std::vector<Check>{{request.name(), run, true}};
+  return std::vector{failing_without_failover({request.name(), run, true}, request)};
 }
 
 // Where no `outage` check limits the downtime, a failover may take the server's own budget, plus the time that the

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "harness/cell/target_list.h"
@@ -58,6 +59,19 @@ void find_holders(const History& history, LostLeader& lost) {
       lost.successor = event.detail;
     }
   }
+}
+
+// Returns the first outage that lasted until an undo, and makes it the summary of the check.
+std::optional<Outage> describe_undo(const History& history, const std::vector<LostLeader>& lost,
+                                    const FailoverRules& rules, const OutageOptions& options, CheckResult& result) {
+  if (std::ranges::none_of(lost, &LostLeader::outlasted_budget)) return std::nullopt;
+  for (const Outage& outage : find_outages(history, options)) {
+    const std::string because = ended_by_undo(lost, rules, options.workload, outage);
+    if (because.empty()) continue;
+    result.summary = fmt::format("the outage was at least {}; {}", human(outage.length()), because);
+    return outage;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -136,17 +150,26 @@ Check unless_ended_by_undo(Check check, const CheckRequest& request, const Outag
   check.run = [run = std::move(check.run), rules = failover_rules(request.plan, request.budgets),
                options](const History& history) {
     CheckResult result = run(history);
-    if (result.judgement != Judgement::kPass) return result;
-    const std::vector<LostLeader> lost = lost_leaders(history, rules);
-    if (std::ranges::none_of(lost, &LostLeader::outlasted_budget)) return result;
-    for (const Outage& outage : find_outages(history, options)) {
-      const std::string because = ended_by_undo(lost, rules, options.workload, outage);
-      if (because.empty()) continue;
+    if (result.judgement == Judgement::kPass &&
+        describe_undo(history, lost_leaders(history, rules), rules, options, result)) {
       result.judgement = Judgement::kInconclusive;
       result.undecided = Undecided::kEndedByUndo;
-      result.evidence.insert(result.evidence.begin(), "with chamber's undo it would pass: " + result.summary);
-      result.summary = fmt::format("the outage was at least {}; {}", human(outage.length()), because);
-      break;
+    }
+    return result;
+  };
+  return check;
+}
+
+Check failing_without_failover(Check check, const CheckRequest& request) {
+  check.run = [run = std::move(check.run), rules = failover_rules(request.plan, request.budgets),
+               workload = request.subject()](const History& history) {
+    CheckResult result = run(history);
+    if (result.judgement != Judgement::kPass) return result;
+    std::vector<LostLeader> lost = lost_leaders(history, rules);
+    std::erase_if(lost, [](const LostLeader& one) { return !one.successor.empty(); });
+    if (const auto outage = describe_undo(history, lost, rules, {.workload = workload}, result)) {
+      result.judgement = Judgement::kFail;
+      add_downtime(result, history, *outage);
     }
     return result;
   };

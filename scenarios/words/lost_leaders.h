@@ -43,4 +43,7 @@ struct LostLeader {
 // Makes a check of downtime inconclusive where it would pass with such an outage.
 [[nodiscard]] Check unless_ended_by_undo(Check check, const CheckRequest& request, const OutageOptions& options);
 
+// Fails a check that would pass, if there is such an outage and no other node took over.
+[[nodiscard]] Check failing_without_failover(Check check, const CheckRequest& request);
+
 }  // namespace chamber::language

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
+#include <stdexcept>
+
 #include "harness/check/testing/test_histories.h"
 #include "harness/history/notes.h"
 #include "scenarios/words/words.h"
@@ -68,6 +70,7 @@ TEST(LostLeader, AnOutageThatTheUndoEndedMeetsNoLimit) {
        {"{recovery: postgres.append, at_most: 10s, slower_than: 1s}", "{served_again: postgres.append, within: 10s}"})
     EXPECT_EQ(LeaderRun{.checks = check}.judged().undecided, Undecided::kEndedByUndo) << check;
   EXPECT_EQ(LeaderRun{.checks = "{outage: postgres.append, at_most: 5s}"}.judged().judgement, Judgement::kFail);
+  EXPECT_EQ(LeaderRun{.checks = "{self_heals: postgres.append}"}.judged().judgement, Judgement::kFail);
 }
 
 TEST(LostLeader, ASuccessorCountsOnlyIfClientsReachedIt) {
