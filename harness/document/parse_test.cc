@@ -1,6 +1,7 @@
 #include "harness/document/parse.h"
 
 #include <fmt/format.h>
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 

@@ -4,6 +4,7 @@
 
 #include <ranges>
 
+#include "chaos/fault.h"
 #include "harness/base/utf8.h"
 #include "harness/cell/target_list.h"
 #include "harness/check/service/downtime.h"

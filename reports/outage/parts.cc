@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/check/steps/step_notes.h"
 #include "reports/format/figures.h"
 #include "reports/outage/aftermath.h"
 #include "reports/outage/api_waits.h"

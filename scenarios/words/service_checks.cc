@@ -17,6 +17,7 @@
 #include "harness/history/notes.h"
 #include "harness/history/resources/samples.h"
 #include "harness/load/schedule.h"
+#include "scenarios/language/invariant.h"
 #include "scenarios/language/load_steps.h"
 #include "scenarios/words/check_word.h"
 #include "scenarios/words/lost_leaders.h"

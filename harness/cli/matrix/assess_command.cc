@@ -6,6 +6,7 @@
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/matrix/matrix_needs.h"
 #include "harness/session/stand_in_consent.h"
+#include "harness/session/wire_format.h"
 #include "matrix/assess/assessment.h"
 #include "matrix/environments/choice.h"
 #include "matrix/plan/print.h"

@@ -11,6 +11,7 @@
 #include "harness/base/log.h"
 #include "harness/base/text.h"
 #include "harness/document/parse.h"
+#include "harness/document/yaml_name.h"
 #include "harness/net/auth/redact.h"
 #include "harness/process/process.h"
 #include "scenarios/language/plan.h"
