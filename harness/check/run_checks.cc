@@ -126,6 +126,7 @@ class Excuses {
     if (!free_ || blamed.empty() || check.at_fixed_times) return false;
     blamed = cut_out(std::move(blamed), prompt_answer_periods(history_, result.subject()));
     blamed.append_range(blamable(check, result, starved_, stalls_).blamed);
+    blamed.append_range(blamable(check, result, crowded_, {}).blamed);
     blamed = merged_windows(std::move(blamed));
     return can_explain(blamed, check, result) &&
            excuses(check, result, without_starved_time(free_->history, blamed, check.error_of_time), kOverload);

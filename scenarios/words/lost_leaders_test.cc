@@ -46,10 +46,12 @@ struct LeaderRun {
 
   // Of the first check.
   [[nodiscard]] CheckResult judged() const {
-    const auto plan = make_plan({.file = "scenarios/assess/postgres-restarts.yaml",
-                                 .overrides = {fmt::format("stack.postgres.nodes={}", postgres_nodes), "steps=null",
-                                               "faults=[" + faults + "]", "duration=40s", "checks=[" + checks + "]"}},
-                                standard_vocabulary());
+    const std::string text = fmt::format(
+        "name: x\nabout: It works.\nstack: {{postgres: {}, dcs: 3}}\nload: [{{workload: postgres.append, rate: "
+        "20/s}}]\n"
+        "faults: [{}]\nduration: 40s\nchecks: [{}]\n",
+        postgres_nodes, faults, checks);
+    const auto plan = make_plan({.file = "x.yaml", .text = text}, standard_vocabulary());
     if (!plan) throw std::runtime_error(plan.error().message());
     const NamedBudgets budgets{{standard_vocabulary().target("postgres.primary")->failover_budget, {10, "s", ""}}};
     const CheckEntry& entry = plan->checks.front();

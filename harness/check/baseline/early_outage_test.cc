@@ -83,7 +83,7 @@ TEST(PromptAnswers, OnOpenSessionsShowThatTheMachineIsNoExcuse) {
     // Five of the twenty clients have a session. The others wait for one in vain.
     const auto waits = [](const Operation& one) { return one.process >= 5; };
     Load load = Load(20).change(0, 40, Load::every, [](Operation& one) { one.process = one.process * 7 % 20; });
-    load.slow(8, 30, took).slow(8, 30, 2, waits).refuse(8, 30, waits, "timeout");
+    load.slow(8, 33, took).slow(8, 30, 2, waits).refuse(8, 30, waits, "timeout");
     const Check check{"availability w",
                       [](const History& h) { return check_availability(h, {.workload = "w", .at_least = 0.99}); },
                       true};

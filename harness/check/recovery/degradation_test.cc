@@ -56,7 +56,9 @@ TEST(AsGoodAsBefore, ErrorsThatStayFail) {
   const Violation errors = only_violation(restored(load), Judgement::kFail, ViolationClass::kErrors);
   EXPECT_EQ(errors.detail, "37 of the last 480 requests failed (8 %), compared with 0 of 100 before the first fault");
   EXPECT_TRUE(errors.ongoing);
-  only_violation(again(load.history, 10), Judgement::kFail, ViolationClass::kErrors);
+  only_violation(again(load.history, 10), Judgement::kFail, ViolationClass::kDown);
+  only_violation(again(Load(50).refuse(5, 16).refuse(16, 40, one_in(27)).history, 10), Judgement::kFail,
+                 ViolationClass::kErrors);
   EXPECT_EQ(restored(Load(20).refuse(28, 40, one_in(7))).judgement, Judgement::kFail) << "they began late";
 }
 

@@ -182,23 +182,23 @@ void for_random_cases(const std::function<void(Random&)>& test) {
 }
 
 // Refuses, slows or stalls all requests, the writes or a random part, for up to 6 s. The baseline stays as it is.
-void worsen(Load& load, Random& random, bool only_refuse = false) {
+void worsen(Load& load, Random& random) {
   const double from = 5 + 15 * random.unit();
   const double to = from + 6 * random.unit();
   const double part = random.unit();
   const std::vector<Load::Filter> filters = {Load::every, Load::writes,
                                              [&](const Operation&) { return random.chance(part); }};
   const Load::Filter& only = filters[random.below(filters.size())];
-  const std::uint64_t how = only_refuse ? 0 : random.below(3);
+  const std::uint64_t how = random.below(3);
   if (how == 0) load.refuse(from, to, only);
   if (how == 1) load.slow(from, to, 3 * random.unit(), only);
   if (how == 2) load.stall(from, to, 0.6 * random.unit(), only);
 }
 
-Load troubled(Random& random, bool only_refuse = false) {
+Load troubled(Random& random) {
   const auto rate = static_cast<std::uint32_t>(2 + random.below(60));
   Load load(rate, static_cast<std::uint32_t>(2 + random.below(rate)));
-  for (std::uint64_t left = 1 + random.below(3); left > 0; --left) worsen(load, random, only_refuse);
+  for (std::uint64_t left = 1 + random.below(3); left > 0; --left) worsen(load, random);
   return load;
 }
 
@@ -279,7 +279,13 @@ TEST(DowntimeProperty, AWorseHistoryNeverShortensARecovery) {
 
 TEST(DowntimeProperty, AWorseHistoryNeverShortensAnOutageOfFailures) {
   for_random_cases([](Random& random) {
-    Load load = troubled(random, true);
+    // A partial outage is a steady rate of failures, which more failures can break up. So these are complete.
+    const auto rate = static_cast<std::uint32_t>(2 + random.below(60));
+    Load load(rate, static_cast<std::uint32_t>(2 + random.below(rate)));
+    for (std::uint64_t left = 1 + random.below(3); left > 0; --left) {
+      const double from = 5 + 15 * random.unit();
+      load.refuse(from, from + 6 * random.unit(), random.chance(0.5) ? Load::every : Load::writes);
+    }
     const double before = longest(load);
     worsen(load, random);
     EXPECT_GE(longest(load), before);

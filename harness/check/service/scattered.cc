@@ -17,21 +17,23 @@ struct FailureRun {
   std::size_t first = 0;
   std::size_t length = 0;
   std::size_t served_before = 0;  // in the whole stream
+  bool is_short = true;
 };
 using FailureRuns = std::span<const FailureRun>;
 
 constexpr std::size_t kLongestShortRun = 2;
 
-std::vector<FailureRun> failure_runs(const std::vector<bool>& has_failed) {
+std::vector<FailureRun> failure_runs(std::span<const RequestFate> requests) {
   std::vector<FailureRun> runs;
   std::size_t served = 0;
-  for (std::size_t i = 0; i < has_failed.size(); ++i) {
-    if (!has_failed[i]) {
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    if (requests[i] == RequestFate::kServed) {
       ++served;
       continue;
     }
     if (runs.empty() || runs.back().served_before != served) runs.push_back({i, 0, served});
-    ++runs.back().length;
+    if (++runs.back().length > kLongestShortRun || requests[i] == RequestFate::kFailedInRow)
+      runs.back().is_short = false;
   }
   return runs;
 }
@@ -84,16 +86,16 @@ FailureEpisode episode_of(FailureRuns runs) {
                          .usual_gap = served_within(runs) / (runs.size() - 1)};
   for (const FailureRun& run : runs) {
     episode.failed += run.length;
-    episode.short_runs += run.length <= kLongestShortRun ? 1 : 0;
+    episode.short_runs += run.is_short ? 1 : 0;
   }
   return episode;
 }
 
 }  // namespace
 
-std::vector<FailureEpisode> failure_episodes(const std::vector<bool>& has_failed, double tolerated) {
+std::vector<FailureEpisode> failure_episodes(std::span<const RequestFate> requests, double tolerated) {
   constexpr double kOnceInEpisodes = 1e-3;
-  const std::vector<FailureRun> all = failure_runs(has_failed);
+  const std::vector<FailureRun> all = failure_runs(requests);
   std::vector<FailureEpisode> episodes;
   for (std::vector<FailureRuns> open{all}; !open.empty();) {
     const FailureRuns runs = without_outliers(open.back());

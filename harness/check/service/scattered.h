@@ -6,11 +6,19 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <span>
 #include <vector>
 
 namespace chamber {
 
-// The runs of one or two failures that an episode needs. Longer runs belong to it, but are outages by themselves.
+enum class RequestFate : std::uint8_t {
+  kServed,
+  kFailed,
+  kFailedInRow,  // one of three or more of its kind, which are an outage by themselves
+};
+
+// The runs of one or two failures that an episode needs. Other runs can belong to it, but do not make one.
 inline constexpr std::size_t kLeastShortRuns = 7;
 
 // Its members are positions among the requests, or counts of them.
@@ -23,6 +31,6 @@ struct FailureEpisode {
 };
 
 // The stretches in which failures keep coming at a steady rate that is clearly above `tolerated`, in no order.
-[[nodiscard]] std::vector<FailureEpisode> failure_episodes(const std::vector<bool>& has_failed, double tolerated);
+[[nodiscard]] std::vector<FailureEpisode> failure_episodes(std::span<const RequestFate> requests, double tolerated);
 
 }  // namespace chamber

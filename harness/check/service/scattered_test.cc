@@ -69,6 +69,9 @@ TEST(ScatteredFailures, CompleteOutagesStayApartAndStraysChangeNothing) {
     EXPECT_THAT(two, testing::ElementsAre(testing::DoubleNear(4, 0.5), testing::DoubleNear(4, 0.5))) << rate;
     EXPECT_EQ(lengths(with_stray(with_stray(load, 19, rate), 22, rate)), two) << rate;
 
+    EXPECT_THAT(lengths(Load(rate, 3).refuse(6, 12, Load::writes).refuse(15, 21, Load::writes)), testing::SizeIs(2))
+        << rate;
+
     Load many(rate);
     for (int from = 5; from < 37; from += 4) many.refuse(from, from + 1.2);
     EXPECT_THAT(lengths(many), testing::SizeIs(8)) << rate;
@@ -106,9 +109,11 @@ TEST(ScatteredFailures, APartialOutageThatReachesTheEndHasNotRecovered) {
 }
 
 TEST(ScatteredFailures, AnEpisodeIsFoundAmongTheStrayErrorsOfALongRun) {
-  std::vector<bool> has_failed(1'000'000);
-  for (std::size_t i = 0; i < has_failed.size(); ++i) has_failed[i] = i % (i / 1000 == 500 ? 8 : 100) == 0;
-  const std::vector<FailureEpisode> episodes = failure_episodes(has_failed, 0.05);
+  std::vector requests(1'000'000, RequestFate::kServed);
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    if (i % (i / 1000 == 500 ? 8 : 100) == 0) requests[i] = RequestFate::kFailed;
+  }
+  const std::vector<FailureEpisode> episodes = failure_episodes(requests, 0.05);
   ASSERT_THAT(episodes, testing::SizeIs(1));
   EXPECT_EQ(episodes.front().first, 500'000U);
   EXPECT_EQ(episodes.front().last, 501'000U);
