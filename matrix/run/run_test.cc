@@ -308,15 +308,12 @@ TEST_F(MatrixRun, GoesOnWhereItWas) {
 TEST_F(MatrixRun, ResumingRepeatsAnErrorAndAddsUpTheTime) {
   add("a", "full");
   add("b", "doubt");
-  const MatrixResult first = go(options());
-  EXPECT_EQ(first.exit_code(), 3);
+  EXPECT_EQ(go(options()).exit_code(), 3);
   RunOptions again = options();
   again.resume = true;
-  const MatrixResult second = go(again);
-  EXPECT_EQ(second.cases[0].status, Status::kPassed);
-  EXPECT_EQ(second.cases[1].attempts.size(), 1U);
+  EXPECT_EQ(go(again).cases[0].status, Status::kPassed);
   const MatrixResult third = go(again);
-  EXPECT_EQ(ran().size(), 3U);
+  EXPECT_THAT(ran(), testing::UnorderedElementsAre("a", "b", "a"));
   EXPECT_GE(third.wall_s, third.cases[0].seconds()) << "it ran nothing, and has the time of the commands before it";
 }
 

@@ -54,8 +54,9 @@ void add_outcomes(Document& document, const std::vector<FailureOutcome>& outcome
     Phrase about(std::string(text::trim_end(one.about, ".")));
     about.link = one.link;
     if (!one.no_verdict.empty()) open.push_back(fmt::format("{}: {}", one.failure, one.no_verdict));
-    const std::string down = !one.no_verdict.empty() || !one.down_s ? "no verdict"
-                             : *one.down_s == 0                     ? "0 s"
+    const std::string down = !one.no_verdict.empty() ? "no verdict"
+                             : !one.down_s           ? "not known"
+                             : *one.down_s == 0      ? "0 s"
                                                 : (one.is_lower_bound ? "at least " : "") + seconds_text(*one.down_s);
     document.row({{about}, down, one.lost ? count_text(*one.lost) : "not known", one.alert});
   }

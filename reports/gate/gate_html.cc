@@ -17,7 +17,7 @@ namespace {
 
 // An objective that is not met does not fail the gate if a waiver covers it, or if no rule asks for it.
 Phrase objective_result(const GateObjective& objective, const GateResult& result) {
-  if (!objective.met) return "";
+  if (!objective.met) return objective.objective.empty() ? "measured" : "";
   if (*objective.met) return {"met", Phrase::kPass};
   const auto is_among = [&](RuleVerdict verdict) {
     return std::ranges::any_of(result.rules, [&](const RuleResult& rule) {

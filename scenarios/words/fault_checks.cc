@@ -66,7 +66,9 @@ Result<std::vector<Check>> roles_kept(const CheckRequest& request) {
   const bool only_reports = CHAMBER_TRY(request.entry.parameters.maybe<bool>("report_only")).value_or(false);
   const auto run = [options, only_reports](const History& history) {
     CheckResult result = check_roles_kept(history, options);
-    if (only_reports && result.judgement == Judgement::kFail) result.not_enforced = "it has `report_only: true`";
+    if (!only_reports || result.judgement != Judgement::kFail) return result;
+    result.not_enforced = "it has `report_only: true`";
+    for (Violation& found : result.violations) found.detail = result.summary;
     return result;
   };
   return std::vector<Check>{{request.name(), run, true}};

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "harness/base/text.h"
 #include "harness/cli/services/test_project.h"
 
 namespace chamber::test {
@@ -36,7 +37,10 @@ class AssessTest : public ProjectTest {
     const auto stored = nlohmann::json::parse(chamber({"--json", "--results", store, "results", "list"}).out);
     EXPECT_EQ(stored.at(0).at("status"), test.at("status"));
     const fs::path rules = write("rules.yaml", "name: a\nabout: A test.\nrules: [{rule: required_cells}]\n");
-    EXPECT_EQ(chamber({"gate", out, "--rules", rules}).code, code);
+    EXPECT_EQ(chamber({"gate", ran, "--rules", rules}).code, code);
+    // The gate refuses the matrix in any case, because --only left out required cases.
+    EXPECT_THAT(chamber({"gate", out, "--rules", rules}).out,
+                ContainsRegex(code == 0 ? " 1 of [0-9]+ required cases passed" : failure + ": failed: self_heals"));
     EXPECT_EQ(chamber({"new", "copy", "--from", "assess/" + failure}).code, 0);
     EXPECT_EQ(run("copy").code, code);
     return ended.out;
@@ -83,6 +87,14 @@ TEST_F(AssessTest, AnOutageThatNeverEndsFailsEveryReport) {
 }
 
 TEST_F(AssessTest, AFailoverAtAStallIsAFindingAndPassesEveryReport) {
+  // No setting makes a failover certain within 2 s, so this installation has a longer stall.
+  const fs::path data = root_ / "data";
+  fs::create_directories(data / "harness");
+  for (const char* const part : {"fixtures", "harness/schemas", "matrix", "scenarios"})
+    fs::copy(part, data / part, fs::copy_options::recursive);
+  const std::string stall = "scenarios/assess/vault-stalls.yaml";
+  write("data/" + stall, text::replaced(text_of(stall), "for: 2s", "for: 10s"));
+  environment_["CHAMBER_HOME"] = data;
   add_environment("settings: {vault: {performance_multiplier: 1}}");
   EXPECT_THAT(expect_one_verdict("vault-stalls", 0), ContainsRegex("^MEASURED: .*1. stall "));
 }
