@@ -67,6 +67,14 @@ TEST_F(AnswerFacts, DataMentionsObjectsThatWereNotFound) {
                                   HasSubstr("No data was lost in")));
 }
 
+TEST_F(AnswerFacts, ASealedNodeIsNamedWithoutAnOutageCheck) {
+  CheckResult restored = linearizable(Judgement::kFail);
+  restored.check = "service restored shop.orders";
+  judge(restored);
+  report_.timeline.workloads.at(0).outages.at(0).parts.at(0).cause = "vault-1 stayed sealed.";
+  EXPECT_EQ(line("Evidence"), "vault-1 stayed sealed.");
+}
+
 TEST_F(AnswerFacts, AStepThatLostItsConnectionAfterHaproxysTimeoutNamesIt) {
   judge(linearizable(Judgement::kPass));
   report_.verdict.overall = Judgement::kFail;

@@ -119,6 +119,15 @@ std::string stale_endpoint_cause(const Report& report, const OutageSpan& outage)
   return cause;
 }
 
+// For a check that names no outage, such as `service restored`. Only a state of the servers is sure to be its cause.
+RunDiagnosis diagnose_server_state(const Report& report, const Symptom& symptom) {
+  const WorkloadTimeline* const workload = leading_workload(report);
+  const OutageSpan* const outage = workload == nullptr ? nullptr : longest_outage(*workload);
+  if (outage == nullptr || outage->parts.empty() || symptom.is_of_data()) return {symptom.text};
+  const OutagePart& longest = *std::ranges::max_element(outage->parts, {}, &OutagePart::length_s);
+  return {symptom.text, longest.cause, longest.cause.empty() ? "" : longest.next};
+}
+
 RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   if (RunDiagnosis standby = diagnose_standby_read(report, symptom); !standby.headline.empty()) return standby;
   if (symptom.kind == ViolationClass::kLost && symptom.violation != nullptr) {
@@ -127,7 +136,7 @@ RunDiagnosis diagnose_symptom(const Report& report, const Symptom& symptom) {
   }
   if (symptom.check->is("no_secret_leaked")) return {symptom.text, "", "Do not publish this run's directory."};
   const OutageSpan* const outage = symptom.check->is("outage") ? deciding_outage(report, symptom) : nullptr;
-  if (outage == nullptr) return {symptom.text};
+  if (outage == nullptr) return diagnose_server_state(report, symptom);
   const std::string zone = lost_zone_cause(report, subject_of_check(*symptom.check), outage->start_s, outage->end_s);
   if (!zone.empty()) return {symptom.text, zone};
   if (const std::string stale = stale_endpoint_cause(report, *outage); !stale.empty()) return {symptom.text, stale};

@@ -55,10 +55,11 @@ struct Trouble {
   [[nodiscard]] bool is_most() const { return 2 * count >= all; }
 };
 
-// Such a node passes its servers' answers on, so an error that it returned need not be its own.
+// A node without data passes on what other servers answer, so an error that it returned need not be its own.
 bool are_proxies(const std::set<std::string>& nodes) {
   return std::ranges::any_of(nodes, [](const std::string& node) {
-    return component_named_by(node) == "loadbalancer" || component_named_by(node) == "pooler";
+    const language::ComponentSpec* const spec = language::standard_vocabulary().component(component_named_by(node));
+    return spec != nullptr && !spec->has_volume && !spec->has_data_directory;
   });
 }
 
