@@ -14,7 +14,6 @@
 #include "harness/check/safety/no_lost_acks.h"
 #include "harness/check/safety/stale_reads.h"
 #include "harness/check/service/outage.h"
-#include "harness/check/testing/made_up_load.h"
 #include "harness/history/interventions.h"
 #include "matrix/run/outcome.h"
 #include "reports/run/failure_time.h"
@@ -93,11 +92,13 @@ TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
 }
 
 TEST(Answer, CountsTheRequestsThatFailedWithoutAnOutage) {
-  const auto is_stray = [](const Operation& one) { return one.process % 100 == 50; };
-  Report report = judged_report(MadeUpLoad(20).refuse(0, 40, is_stray).history, {});
+  History history = test_slow_history();
+  for (Operation& one : history.operations)
+    one.outcome = (&one - history.operations.data()) % 40 == 10 ? Outcome::kFail : Outcome::kOk;
+  Report report = judged_report(history, {});
   report.verdict.overall = Judgement::kPass;
-  EXPECT_EQ(answer_of(report).headline, "Every check passed. Clients saw no outage, but 8 requests failed.");
-  EXPECT_EQ(answer_line(report, "Downtime"), "w had no outage, but 8 requests failed.");
+  EXPECT_EQ(answer_of(report).headline, "Every check passed. Clients saw no outage, but 3 requests failed.");
+  EXPECT_EQ(answer_line(report, "Downtime"), "shop.orders had no outage, but 3 requests failed.");
 }
 
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
