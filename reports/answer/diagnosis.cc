@@ -292,7 +292,9 @@ RunDiagnosis diagnose_pass(const Report& report) {
     const Symptom& gravest = tolerated.front();
     return {"Every enforced check passed, but one that is not enforced found a problem. " + gravest.text,
             diagnose_symptom(report, gravest).evidence,
-            fmt::format("If that is not acceptable, list \"{}\" under `checks`.", gravest.check->check)};
+            gravest.check->is("roles_kept")
+                ? "If that is not acceptable, remove `report_only` from that check."
+                : fmt::format("If that is not acceptable, list \"{}\" under `checks`.", gravest.check->check)};
   }
   if (const std::vector<Symptom> degraded = degradations_of(report.verdict); !degraded.empty()) {
     return {"Every check passed, but " + degraded.front().text};
