@@ -52,7 +52,7 @@ Result<std::string> device_of(const std::filesystem::path& path) {
   return fmt::format("{}:{}", facts.stx_dev_major, facts.stx_dev_minor);
 }
 
-// sync(2) is for the file systems that its caller sees, because other nodes stand for other machines.
+// sync(2) is for the file systems that its caller can write to. Those of other nodes stand for other machines.
 std::set<std::string> devices_of(const seccomp_notif& call) {
   if (call.data.nr == SYS_syncfs) {
     // The kernel answers for a descriptor that is not open.
@@ -61,7 +61,9 @@ std::set<std::string> devices_of(const seccomp_notif& call) {
   }
   std::set<std::string> devices;
   for (const std::string& mount : text::lines(process_text(static_cast<pid_t>(call.pid), "mountinfo"))) {
-    if (const std::vector<std::string> fields = text::words(mount); fields.size() > 2) devices.insert(fields[2]);
+    // "329 328 0:48 / /node/data rw,nosuid …"
+    const std::vector<std::string> fields = text::words(mount);
+    if (fields.size() > 5 && fields[5].starts_with("rw")) devices.insert(fields[2]);
   }
   return devices;
 }
