@@ -46,7 +46,7 @@ code() { "$@" && echo 0 || echo $?; }
 [ $(code ssh app1 systemctl restart nothing) = 5 ]
 ssh app1 'systemctl daemon-reload && systemctl is-enabled web && ! systemctl is-failed web && service web status'
 pid=$(ssh app1 systemctl show -P MainPID web)
-ssh app1 "grep -zx CHAMBER_UNIT=web /proc/$pid/environ"
+ssh app1 "grep -zx CHAMBER_UNIT=server /proc/$pid/environ"
 [ "$(ssh app1 systemctl show -p ActiveState,SubState shop)" = $'ActiveState=active\nSubState=running' ]
 [ $(ssh app1 systemctl show -p LoadState --value nothing) = not-found ]
 date -d "$(ssh app1 systemctl show -P ActiveEnterTimestamp web)"
