@@ -281,6 +281,7 @@ TEST_F(UndeclaredDefects, NeedTheirLogText) {
 
 TEST_F(UndeclaredDefects, OrElseTheFaultsOfTheirScenario) {
   add_check("served_again objectstore.put_get", Judgement::kFail);
+  report_.plan.faults[1] = {"", "", "", "delay", 5, "objectstore-1", "objectstore.all"};
   report_.plan.faults[0] = {"", "", "", "kill", 5, "postgres.primary"};
   EXPECT_THAT(named(), IsEmpty());
   report_.plan.faults[0].target = "objectstore-1, objectstore-2";
