@@ -161,8 +161,9 @@ bool is_literal_argument(std::string_view line, scanning::Stretch argument) {
       value.find_first_of(expands ? "$`{<>" : "{") != kNowhere)
     return false;
   // As in `echo vault login failed`, or in a comment.
-  const bool may_be_prose =
-      text::has(before, "echo ") || before.substr(0, before.size() - 1).find_first_of("#\"'") != kNowhere;
+  const std::string_view earlier_words = before.substr(0, before.size() - 1);  // without its own quote
+  const auto is_open = [&](char quote) { return std::ranges::count(earlier_words, quote) % 2 == 1; };
+  const bool may_be_prose = text::has(before, "echo ") || text::has(before, "#") || is_open('"') || is_open('\'');
   return !may_be_prose || value.find_first_not_of("abcdefghijklmnopqrstuvwxyz.,:!)\\") != kNowhere;
 }
 
