@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "harness/cell/target_list.h"
@@ -19,8 +20,10 @@ bool removes_whole_node(const FaultEntry& fault) {
   if (spec == nullptr || !fault.length || spec->effects.replaces_pod) return false;
   const auto has = [&](const char* parameter) { return fault.parameters.find(parameter) != nullptr; };
   const std::string direction = text_of(fault.parameters, "direction");
-  return (spec->effects.ends_processes || spec->effects.freezes || spec->effects.silences) && !has("program") &&
-         !has("to") && !has("port") && (direction.empty() || direction == "both");
+  const auto lost_share = fault.parameters.get<document::Percentage>("share");
+  const bool silences = spec->effects.silences || (spec->effects.on_links && lost_share && lost_share->fraction() >= 1);
+  return (spec->effects.ends_processes || spec->effects.freezes || silences) && !has("program") && !has("to") &&
+         !has("port") && (direction.empty() || direction == "both");
 }
 
 std::set<std::string> with_its_needs(const std::string& component) {
@@ -29,24 +32,43 @@ std::set<std::string> with_its_needs(const std::string& component) {
   return needed;
 }
 
-// By component: the nodes that a fault or a step took out of service at some time between these two.
-std::map<std::string, std::set<std::string>> nodes_taken_out(const std::vector<FaultRecord>& faults, Instant from,
-                                                             Instant to) {
-  std::map<std::string, std::set<std::string>> out;
+// The components that had lost more nodes at that moment than they can do without. The leader counts as one of them.
+std::set<std::string> components_down(const std::vector<FaultRecord>& faults, const FailoverRules& rules,
+                                      const std::string& leader, Instant at) {
+  std::set<std::string> down;
+  std::map<std::string, std::set<std::string>> out{{component_named_by(leader), {leader}}};
   for (const FaultRecord& fault : faults) {
-    if (fault.from >= to || fault.to <= from) continue;
+    if (at < fault.from || at >= fault.to) continue;
     const FaultSpec* const spec = standard_vocabulary().fault(fault.kind);
     const bool stops = spec != nullptr && (spec->stops_service || spec->effects.ends_processes);
     for (const std::string& node : stops ? fault.nodes : fault.stopped) out[component_named_by(node)].insert(node);
-    if (fault.kind == kStopApi) out[kKubernetesApi];
+    if (fault.kind == kStopApi) down.insert(kKubernetesApi);
   }
-  return out;
+  for (const auto& [component, nodes] : out) {
+    const auto tolerated = rules.tolerated.find(component);
+    if (tolerated == rules.tolerated.end() || std::ssize(nodes) > tolerated->second) down.insert(component);
+  }
+  return down;
 }
 
 bool lacks_a_component(const FailoverRules& rules, const std::string& subject, const LostLeader& lost) {
   const auto needs = rules.needs.find(subject);
   return needs != rules.needs.end() &&
          std::ranges::any_of(needs->second, [&](const std::string& one) { return lost.also_down.contains(one); });
+}
+
+void measure_other_faults(const std::vector<FaultRecord>& all, const FailoverRules& rules, LostLeader& lost) {
+  std::vector<FaultRecord> faults;
+  std::set changes{lost.from, lost.undo};
+  for (const FaultRecord& fault : all) {
+    if (!fault.overlaps(lost.from, lost.undo)) continue;
+    faults.push_back(fault);
+    changes.insert({std::max(fault.from, lost.from), std::min(fault.to, lost.undo)});
+  }
+  for (const auto& [from, to] : changes | std::views::pairwise) {
+    lost.also_down = components_down(faults, rules, lost.node, from);
+    if (lacks_a_component(rules, lost.role, lost)) lost.blocked += to - from;
+  }
 }
 
 void find_holders(const History& history, LostLeader& lost) {
@@ -118,14 +140,8 @@ std::vector<LostLeader> lost_leaders(const History& history, const FailoverRules
       LostLeader lost{role, "", fault.from, fault.undo->at, budget};
       find_holders(history, lost);
       if (!std::ranges::contains(fault.nodes, lost.node)) continue;
-      for (const auto& [component, nodes] : nodes_taken_out(faults, lost.from, lost.undo)) {
-        const auto tolerated = rules.tolerated.find(component);
-        const bool is_down = nodes.contains(lost.node)
-                                 ? nodes.size() > 1
-                                 : tolerated == rules.tolerated.end() || std::ssize(nodes) > tolerated->second;
-        if (is_down) lost.also_down.insert(component);
-      }
-      if (!lacks_a_component(rules, role, lost)) all.push_back(std::move(lost));
+      measure_other_faults(faults, rules, lost);
+      if (lost.outlasted_budget() || 2 * lost.blocked < lost.undo - lost.from) all.push_back(std::move(lost));
     }
   }
   return all;

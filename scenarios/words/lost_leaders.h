@@ -1,6 +1,6 @@
 // The faults that put a failover to the test: they killed, paused or wholly cut off the node that had a role, while its
-// peers and the servers that they need kept running. If the outage then lasts until chamber undoes the fault, its
-// length is chamber's choice, and it meets no limit.
+// peers and the servers that they need kept running for most of that time. If the outage then lasts until chamber
+// undoes the fault, its length is chamber's choice, and it meets no limit.
 #pragma once
 
 #include <cstdint>
@@ -30,9 +30,10 @@ struct LostLeader {
   Instant undo;
   Duration budget;
   std::string successor = {};            // the first, if it came before the undo
-  std::set<std::string> also_down = {};  // the components that other faults stopped meanwhile
+  Duration blocked = {};                 // in which other faults took the peers or a server that they need
+  std::set<std::string> also_down = {};  // the components that other faults kept down at the undo
 
-  [[nodiscard]] bool outlasted_budget() const { return undo - from >= budget; }
+  [[nodiscard]] bool outlasted_budget() const { return undo - from - blocked >= budget; }
 };
 [[nodiscard]] std::vector<LostLeader> lost_leaders(const History& history, const FailoverRules& rules);
 

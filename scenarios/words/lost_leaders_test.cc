@@ -12,7 +12,8 @@
 namespace chamber::language::lost_leaders_test {
 namespace {
 
-// postgres-0 is the primary, the failover budget is 10 s, and each fault lasts from 3 s to `undo_ms`.
+// postgres-0 is the primary, the failover budget is 10 s, and each fault starts at 3 s. The first is undone at
+// `undo_ms`.
 struct LeaderRun {
   std::string faults = "{at: 3s, do: kill, target: postgres-0, for: 15s}";
   std::vector<std::vector<std::string>> nodes = {{"postgres-0"}};  // of each fault
@@ -33,10 +34,12 @@ struct LeaderRun {
     builder.event(next_primary == "postgres-0" ? served_from_ms : 9000, EventKind::kRoleChange, "postgres.primary",
                   next_primary);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
+      const std::int64_t until_ms =
+          i == 0 ? undo_ms : 3000 + static_cast<std::int64_t>(1000 * seconds(plan.faults[i].longest()));
       for (const auto& [at, kind] : {std::pair(3000L, EventKind::kFaultStart),
                                      {3010, EventKind::kFaultProved},
-                                     {undo_ms, EventKind::kFaultUndo},
-                                     {undo_ms + 4000, EventKind::kFaultEnd}}) {
+                                     {until_ms, EventKind::kFaultUndo},
+                                     {until_ms + 1000, EventKind::kFaultEnd}}) {
         builder.event(at, EventKind::kNote, std::string(kFaultNote), fault_note(i, *plan.faults[i].kind, nodes[i]));
         builder.event(at, kind, fmt::format("fault {}", i));
       }
@@ -61,7 +64,7 @@ struct LeaderRun {
 };
 
 TEST(LostLeader, AnOutageThatTheUndoEndedMeetsNoLimit) {
-  for (const char* const kind : {"kill", "pause", "partition", "lose_power"}) {
+  for (const char* const kind : {"kill", "pause", "partition", "lose_power", "loss, share: 100%"}) {
     const CheckResult result =
         LeaderRun{.faults = fmt::format("{{at: 3s, do: {}, target: postgres-0, for: 15s}}", kind)}.judged();
     EXPECT_EQ(result.judgement, Judgement::kInconclusive) << kind;
@@ -73,6 +76,15 @@ TEST(LostLeader, AnOutageThatTheUndoEndedMeetsNoLimit) {
     EXPECT_EQ(LeaderRun{.checks = check}.judged().undecided, Undecided::kEndedByUndo) << check;
   EXPECT_EQ(LeaderRun{.checks = "{outage: postgres.append, at_most: 5s}"}.judged().judgement, Judgement::kFail);
   EXPECT_EQ(LeaderRun{.checks = "{self_heals: postgres.append}"}.judged().judgement, Judgement::kFail);
+}
+
+TEST(LostLeader, ABriefFaultOnAPeerOrOneThatLeavesTheQuorumIsNoExcuse) {
+  const std::string kill = LeaderRun().faults;
+  const std::vector<LeaderRun> runs{
+      {.faults = kill + ", {at: 3s, do: pause, target: postgres-1, for: 200ms}",
+       .nodes = {{"postgres-0"}, {"postgres-1"}}},
+      {.faults = kill + ", {at: 3s, do: kill, target: dcs-0, for: 15s}", .nodes = {{"postgres-0"}, {"dcs-0"}}}};
+  for (const LeaderRun& run : runs) EXPECT_EQ(run.judged().undecided, Undecided::kEndedByUndo) << run.faults;
 }
 
 TEST(LostLeader, ASuccessorCountsOnlyIfClientsReachedIt) {
@@ -94,6 +106,7 @@ TEST(LostLeader, NoFailoverIsExpectedOfOtherFaults) {
       {.faults = kill + ", {at: 3s, do: kill, target: dcs.all, for: 15s}",
        .nodes = {{"postgres-0"}, {"dcs-0", "dcs-1", "dcs-2"}}},
       {.faults = "{at: 3s, do: partition, target: postgres-0, to: postgres-1, for: 15s}"},
+      {.faults = "{at: 3s, do: loss, share: 50%, target: postgres-0, for: 15s}"},
       {.faults = "{at: 3s, do: pause, target: postgres-0, program: postgres, for: 15s}"}};
   for (const LeaderRun& run : runs) EXPECT_EQ(run.judged().judgement, Judgement::kPass) << &run - runs.data();
 }
