@@ -1,7 +1,9 @@
 #include "harness/check/service/downtime.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <set>
 #include <span>
 
 #include "harness/check/baseline/baseline.h"
@@ -58,20 +60,21 @@ bool is_chance_cluster(std::span<const std::size_t> group, std::size_t requests,
   return true;
 }
 
+// A burst has one or two failures, or its kind is served again within a second.
 std::vector<RequestFate> fates_of(const RequestStream& stream) {
-  constexpr std::size_t kRow = 3;
+  struct Row {
+    std::size_t first = 0;
+    std::size_t length = 0;
+  };
   std::vector fates(stream.size(), RequestFate::kServed);
-  std::map<RequestKind, std::vector<std::size_t>> rows;
+  std::map<RequestKind, Row> rows;
   for (std::size_t i = 0; i < stream.size(); ++i) {
-    std::vector<std::size_t>& row = rows[stream[i].kind];
-    if (!stream[i].failed) {
-      row.clear();
-      continue;
-    }
-    fates[i] = RequestFate::kFailed;
-    row.push_back(i);
-    if (row.size() < kRow) continue;
-    for (const std::size_t one : std::span(row).last(kRow)) fates[one] = RequestFate::kFailedInRow;
+    Row& row = rows[stream[i].kind];
+    if (stream[i].failed && row.length++ == 0) row.first = i;
+    if (stream[i].failed) fates[i] = row.length == 1 ? RequestFate::kStartsBurst : RequestFate::kFailed;
+    if (row.length > 2 && stream[i].at - stream[row.first].at >= std::chrono::seconds(1))
+      fates[row.first] = RequestFate::kFailed;
+    if (!stream[i].failed) row.length = 0;
   }
   return fates;
 }
@@ -80,6 +83,7 @@ struct DowntimeFinder {
   const DowntimeRule& rule;
   RequestStream load;
   WindowIndex faults = {};
+  std::set<Instant> fault_edges = {};  // their starts and their undoing
   std::vector<Outage> found = {};
 
   void add(RequestStream stream, const std::optional<std::string>& kind, double stray_rate = 0) {
@@ -109,6 +113,23 @@ struct DowntimeFinder {
     }
   }
 
+  [[nodiscard]] std::size_t edges_with_failure(const RequestStream& stream, const Outage& period) const {
+    constexpr Duration kReaction = std::chrono::seconds(1);
+    std::size_t count = 0;
+    Instant claimed = Instant::min();  // no failure counts for two edges
+    for (auto edge = fault_edges.lower_bound(period.from - kReaction); edge != fault_edges.upper_bound(period.to);
+         ++edge) {
+      const auto first =
+          std::ranges::lower_bound(stream, std::max(claimed, *edge - rule.patience), {}, &TimedRequest::at);
+      claimed = *edge + kReaction;
+      count += std::any_of(first, std::ranges::lower_bound(stream, claimed, {}, &TimedRequest::at),
+                           std::mem_fn(&TimedRequest::failed))
+                   ? 1
+                   : 0;
+    }
+    return count;
+  }
+
   // Like the others, the last failure stands for the requests until the next one was due.
   void add_episodes(const RequestStream& stream, const std::optional<std::string>& kind) {
     constexpr std::size_t kGapsToShowTheEnd = 3;
@@ -116,10 +137,8 @@ struct DowntimeFinder {
       const TimedRequest& last = stream[episode.last];
       const Instant next_due = stream[std::min(episode.last + episode.usual_gap + 1, stream.size() - 1)].at;
       Outage period{stream[episode.first].at, std::max(relief(last), next_due), end_after(last.at), episode.failed};
-      // At a low rate, a brief outage at the start and at the end of each fault looks the same.
-      std::size_t of_faults = 0;
-      faults.for_each(period.from, period.to, [&](std::size_t) { of_faults += 2; });
-      if (episode.short_runs + 2 < kLeastShortRuns + of_faults) continue;
+      // A brief outage at the start and at the end of each fault looks the same. Two can be the episode's own.
+      if (episode.bursts + 2 < kLeastBursts + edges_with_failure(stream, period)) continue;
       if (episode.last + kGapsToShowTheEnd * episode.usual_gap >= stream.size())
         period.end = std::max(period.end, Outage::End::kUnconfirmed);
       period.kind = kind;
@@ -315,7 +334,10 @@ std::vector<Outage> downtime_by_stream(const History& history, const DowntimeRul
   const RequestTimer timer(history, rule, load, probes);
   DowntimeFinder finder{rule, timer.stream_of(load)};
   if (finder.load.empty()) return {};
-  for (const Window& fault : disturbing_faults(history)) finder.faults.add(fault);
+  for (const FaultRecord& fault : disturbing_records(history)) {
+    finder.faults.add(fault);
+    finder.fault_edges.insert({fault.from, fault.removal()});
+  }
   // A rule with a latency limit, or without any tolerance, says itself how many requests may fail.
   const Instant baseline_end = rule.slower_than || rule.share == 1 ? Instant::min() : end_of_baseline(history);
   const double stray_rate = stray_error_rate(history, ended_by(baseline_end, load));

@@ -17,11 +17,9 @@ struct FailureRun {
   std::size_t first = 0;
   std::size_t length = 0;
   std::size_t served_before = 0;  // in the whole stream
-  bool is_short = true;
+  bool starts_burst = false;
 };
 using FailureRuns = std::span<const FailureRun>;
-
-constexpr std::size_t kLongestShortRun = 2;
 
 std::vector<FailureRun> failure_runs(std::span<const RequestFate> requests) {
   std::vector<FailureRun> runs;
@@ -32,8 +30,8 @@ std::vector<FailureRun> failure_runs(std::span<const RequestFate> requests) {
       continue;
     }
     if (runs.empty() || runs.back().served_before != served) runs.push_back({i, 0, served});
-    if (++runs.back().length > kLongestShortRun || requests[i] == RequestFate::kFailedInRow)
-      runs.back().is_short = false;
+    ++runs.back().length;
+    runs.back().starts_burst |= requests[i] == RequestFate::kStartsBurst;
   }
   return runs;
 }
@@ -51,7 +49,7 @@ double chance_of_gap(FailureRuns runs, std::size_t run) {
 // Without the stray errors that lie far before or after the others.
 FailureRuns without_outliers(FailureRuns runs) {
   constexpr double kUnlikely = 0.002;
-  while (runs.size() >= kLeastShortRuns) {
+  while (runs.size() >= kLeastBursts) {
     if (chance_of_gap(runs, 1) < kUnlikely) {
       runs = runs.subspan(1);
     } else if (chance_of_gap(runs, runs.size() - 1) < kUnlikely) {
@@ -70,11 +68,15 @@ std::size_t run_after_widest_gap(FailureRuns runs) {
   });
 }
 
-// Each run elsewhere in the stream was another chance for such a cluster. A complete outage must not raise the rate.
+// Each run elsewhere in the stream was another chance for such a cluster. One long run must not raise the rate.
 bool clearly_fails_more(FailureRuns runs, std::size_t runs_elsewhere, double tolerated) {
   constexpr double kSignificance = 0.2;  // of a bound that is several times the real chance
+  std::vector<std::size_t> lengths;
+  for (const FailureRun& run : runs) lengths.push_back(run.starts_burst ? run.length : 1);
+  const auto middle = lengths.begin() + (std::ssize(lengths) - 1) / 2;
+  std::ranges::nth_element(lengths, middle);
   FailureCount count;
-  for (const FailureRun& run : runs) count.failed += std::min(run.length, kLongestShortRun);
+  for (const std::size_t length : lengths) count.failed += std::min(length, *middle + 1);
   count.all = count.failed + served_within(runs);
   return count.share() > tolerated &&
          static_cast<double>(1 + runs_elsewhere) * chance_of(count, tolerated) < kSignificance;
@@ -86,7 +88,7 @@ FailureEpisode episode_of(FailureRuns runs) {
                          .usual_gap = served_within(runs) / (runs.size() - 1)};
   for (const FailureRun& run : runs) {
     episode.failed += run.length;
-    episode.short_runs += run.is_short ? 1 : 0;
+    episode.bursts += run.starts_burst ? 1 : 0;
   }
   return episode;
 }
@@ -100,9 +102,9 @@ std::vector<FailureEpisode> failure_episodes(std::span<const RequestFate> reques
   for (std::vector<FailureRuns> open{all}; !open.empty();) {
     const FailureRuns runs = without_outliers(open.back());
     open.pop_back();
-    if (runs.size() < kLeastShortRuns) continue;
+    if (runs.size() < kLeastBursts) continue;
     const FailureEpisode episode = episode_of(runs);
-    if (episode.short_runs < kLeastShortRuns) continue;
+    if (episode.bursts < kLeastBursts) continue;
     const std::size_t split = run_after_widest_gap(runs);
     const bool is_steady = static_cast<double>(runs.size() - 1) * chance_of_gap(runs, split) > kOnceInEpisodes;
     if (is_steady && clearly_fails_more(runs, all.size() - runs.size(), tolerated)) {

@@ -14,19 +14,19 @@ namespace chamber {
 
 enum class RequestFate : std::uint8_t {
   kServed,
-  kFailed,
-  kFailedInRow,  // one of three or more of its kind, which are an outage by themselves
+  kStartsBurst,  // the first of a few failures of its kind in a row
+  kFailed,       // one of the others, or of so many that they are an outage by themselves
 };
 
-// The runs of one or two failures that an episode needs. Other runs can belong to it, but do not make one.
-inline constexpr std::size_t kLeastShortRuns = 7;
+// The bursts that an episode needs. Complete outages can belong to it, but do not make one.
+inline constexpr std::size_t kLeastBursts = 7;
 
 // Its members are positions among the requests, or counts of them.
 struct FailureEpisode {
   std::size_t first = 0;  // failure
   std::size_t last = 0;
   std::size_t failed = 0;
-  std::size_t short_runs = 0;
+  std::size_t bursts = 0;
   std::size_t usual_gap = 0;  // the served requests between two runs, on average
 };
 

@@ -43,6 +43,31 @@ TEST(ScatteredFailures, ARegularShareIsOneOutageAtEveryRate) {
   }
 }
 
+TEST(ScatteredFailures, BurstsAreOneOutageAtEveryRate) {
+  for (const std::uint32_t rate : kRates) {
+    const auto four_in_eight = [](const Operation& one) { return one.process % 8 < 4; };
+    Load timed(rate, 1);
+    for (int from = 5; from < 35; from += 3) timed.refuse(from, from + 0.5);
+    for (const Load& load : {Load(rate, 1).refuse(5, 35, four_in_eight), timed})
+      EXPECT_THAT(lengths(load), testing::ElementsAre(testing::DoubleNear(30, 6))) << rate;
+  }
+}
+
+TEST(ScatteredFailures, StepsHideNoPartialOutageButTheirOwnBriefOutagesStayApart) {
+  const auto with_steps = [](Load load, double every) {
+    load.history.events.clear();
+    for (int i = 0; i * every < 30; ++i) {
+      for (const EventKind kind : {EventKind::kFaultStart, EventKind::kFaultUndo, EventKind::kFaultEnd})
+        load.history.events.push_back({Load::at(5 + i * every), kind, "run step"});
+    }
+    return lengths(load);
+  };
+  EXPECT_THAT(with_steps(Load(5, 1).refuse(5, 35, one_in(13)), 6), testing::ElementsAre(testing::DoubleNear(30, 6)));
+  Load blips(20, 1);
+  for (int from = 5; from < 35; from += 3) blips.refuse(from, from + 0.5);
+  EXPECT_THAT(with_steps(blips, 3), testing::SizeIs(10));
+}
+
 TEST(ScatteredFailures, ARandomShareIsWithinAFifthAtEveryRate) {
   constexpr int kRounds = 100;
   for (const std::uint64_t seed : test_seeds()) {
@@ -111,7 +136,7 @@ TEST(ScatteredFailures, APartialOutageThatReachesTheEndHasNotRecovered) {
 TEST(ScatteredFailures, AnEpisodeIsFoundAmongTheStrayErrorsOfALongRun) {
   std::vector requests(1'000'000, RequestFate::kServed);
   for (std::size_t i = 0; i < requests.size(); ++i) {
-    if (i % (i / 1000 == 500 ? 8 : 100) == 0) requests[i] = RequestFate::kFailed;
+    if (i % (i / 1000 == 500 ? 8 : 100) == 0) requests[i] = RequestFate::kStartsBurst;
   }
   const std::vector<FailureEpisode> episodes = failure_episodes(requests, 0.05);
   ASSERT_THAT(episodes, testing::SizeIs(1));
