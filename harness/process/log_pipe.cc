@@ -31,11 +31,12 @@ void LogPipe::copy_until(const std::stop_token& stop, const Fd& wake) {
   const std::stop_callback on_stop(stop, [&wake] { eventfd_write(wake.get(), 1); });
   std::array readable{pollfd{output_.get(), POLLIN, 0}, pollfd{wake.get(), POLLIN, 0}};
   for (bool is_last = false; !is_last;) {
-    poll(readable.data(), readable.size(), kReviewEveryMs);
+    // An unfinished line may be the last words of a server that hangs.
+    const bool is_silent = poll(readable.data(), readable.size(), kReviewEveryMs) == 0;
     is_last = stop.stop_requested();
     const std::lock_guard lock(mutex_);
     if (!copy()) readable.front().fd = -1;
-    if (is_last || readable.front().fd < 0) keep_first_error(log_.flush());
+    if (is_silent || is_last || readable.front().fd < 0) keep_first_error(log_.flush());
     keep_first_error(log_.review());
   }
 }

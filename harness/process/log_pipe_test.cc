@@ -79,9 +79,9 @@ TEST_F(MaskedLogs, LoseASecretThatWasLoggedBeforeItWasKnown) {
   Fd input;
   const auto pipe = LogPipe::open({.path = path_}, input).value();
   ASSERT_TRUE(write_bytes(input.get(), "issued known-only-later\nunfinished", "the pipe"));
-  ASSERT_TRUE(await_log("issued known-only-later\n"));
+  ASSERT_TRUE(await_log("issued known-only-later\nunfinished"));
   secrets().add("late.key", "known-only-later");
-  ASSERT_TRUE(await_log("issued ****************\n"));
+  ASSERT_TRUE(await_log("issued ****************\nunfinished"));
   EXPECT_THAT(leaks(), ElementsAre("late.key in " + name_));
   ASSERT_TRUE(pipe->flush());
   EXPECT_EQ(logged(), "issued ****************\nunfinished");
