@@ -155,16 +155,22 @@ bool is_literal(std::string_view line, const Hidden& hidden) {
 bool is_literal_argument(std::string_view line, scanning::Stretch argument) {
   const std::string_view value = scanning::part_of(line, argument);
   const std::string_view before = line.substr(0, argument.first);
-  const bool is_path = text::has(value, "/") && value == text::lower(value);
   const bool expands = !before.ends_with('\'') || value.starts_with('$');
-  if (value.empty() || is_path || text::has("@%", value.substr(0, 1)) ||
-      value.find_first_of(expands ? "$`{<>" : "{") != kNowhere)
+  // As in `xargs -I KEY vault operator unseal KEY`.
+  const bool is_placeholder = value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == kNowhere;
+  if (is_placeholder || text::has("@%", value.substr(0, 1)) ||
+      (expands ? value.find_first_of("$`{<>") != kNowhere : value.contains("{{")))
     return false;
-  // As in `echo vault login failed`, or in a comment.
+  // Only these commands are also the words of a sentence, as in `echo vault login failed`, or of a comment.
+  const std::string_view command = before.substr(before.find_last_of(";|&") + 1);
+  if (!command.contains("login ") && !command.contains("unseal ")) return true;
+  if (value.contains('/') && value == text::lower(value)) return false;
   const std::string_view earlier_words = before.substr(0, before.size() - 1);  // without its own quote
   const auto is_open = [&](char quote) { return std::ranges::count(earlier_words, quote) % 2 == 1; };
-  const bool may_be_prose = text::has(before, "echo ") || text::has(before, "#") || is_open('"') || is_open('\'');
-  return !may_be_prose || value.find_first_not_of("abcdefghijklmnopqrstuvwxyz.,:!)\\") != kNowhere;
+  const bool may_be_prose = command.contains("echo ") || before.contains('#') || is_open('"') || is_open('\'');
+  constexpr std::size_t kShortestKey = 8;
+  return !may_be_prose ||
+         (value.size() >= kShortestKey && value.substr(0, value.size() - 1).find_first_of("0123456789.") != kNowhere);
 }
 
 // Whether the value is `$(COMMAND ARGUMENT)`, or that in backticks.
