@@ -7,6 +7,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "harness/check/steps/refusal.h"
 #include "harness/check/violations.h"
 #include "harness/check/windows.h"
 #include "harness/history/notes.h"
@@ -154,7 +155,10 @@ CheckResult check_history_complete(const History& history) {
   CheckResult result;
   result.check = "history complete";
   result.operations = history.operations.size();
-  if (history.complete) {
+  const auto refusal = std::ranges::find(history.events, kRefusalNote, &Event::subject);
+  if (refusal != history.events.end()) {
+    result.summary = fmt::format("the run ended at a command that a cell cannot run: {}", refusal->detail);
+  } else if (history.complete) {
     result.judgement = Judgement::kPass;
     result.summary = fmt::format("{} operations, {} events", history.operations.size(), history.events.size());
   } else {

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "harness/check/run_facts.h"
 #include "harness/check/steps/step_notes.h"
 #include "harness/check/steps/steps_succeeded.h"
 #include "harness/check/testing/test_histories.h"
@@ -43,6 +44,13 @@ TEST(Refusal, ExcusesNoWrongDataAndNoCrash) {
     EXPECT_EQ(judged(name), Judgement::kFail) << name;
   for (const char* const name : {"outage vault.register", "nodes recovered"})
     EXPECT_EQ(judged(name), Judgement::kInconclusive) << name;
+}
+
+TEST(Refusal, LeavesAHistoryThatNoCheckCanPass) {
+  History history;
+  EXPECT_EQ(check_history_complete(history).judgement, Judgement::kPass);
+  history.events.push_back({Instant(), EventKind::kNote, std::string(kRefusalNote), "systemctl: no 'mask'"});
+  EXPECT_EQ(check_history_complete(history).judgement, Judgement::kInconclusive);
 }
 
 }  // namespace
