@@ -168,9 +168,9 @@ bool is_literal_argument(std::string_view line, scanning::Stretch argument) {
   const std::string_view earlier_words = before.substr(0, before.size() - 1);  // without its own quote
   const auto is_open = [&](char quote) { return std::ranges::count(earlier_words, quote) % 2 == 1; };
   const bool may_be_prose = command.contains("echo ") || before.contains('#') || is_open('"') || is_open('\'');
-  constexpr std::size_t kShortestKey = 8;
-  return !may_be_prose ||
-         (value.size() >= kShortestKey && value.substr(0, value.size() - 1).find_first_of("0123456789.") != kNowhere);
+  constexpr std::size_t kShortestInProse = 8;
+  return !may_be_prose || (value.size() >= kShortestInProse &&
+                           value.substr(0, value.size() - 1).find_first_of("0123456789.") != kNowhere);
 }
 
 // Whether the value is `$(COMMAND ARGUMENT)`, or that in backticks.
