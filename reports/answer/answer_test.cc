@@ -262,7 +262,7 @@ TEST(Answer, ClaimsNothingAboutDataThatWasNotVerified) {
   Check skipped{"no_lost_acks shop.orders", acks_checked};
   skipped.not_enforced = "replication is asynchronous";
   const Report tolerant = judged_report(history, run_checks(history, {&skipped, 1}).results);
-  EXPECT_THAT(verdict_table(tolerant), AllOf(StartsWith("PASS: Every enforced check passed, but"),
+  EXPECT_THAT(verdict_table(tolerant), AllOf(StartsWith("PASS (MEASURED): Every enforced check passed, but"),
                                              HasSubstr("3 acknowledged writes"), Not(HasSubstr("No data was lost"))));
   const CheckResult restored = check_around_restores(appends_with(0, 0), "kill", "kill", "shop.orders", acks_checked);
   EXPECT_THAT(answer_line(judged_report(history, {restored}), "Data"), HasSubstr("the restore took back 0 of"));
