@@ -103,5 +103,20 @@ TEST_F(AnswerFacts, SoDoRequests) {
   EXPECT_THAT(line("Evidence"), StartsWith("Requests lost their connections after 3"));
 }
 
+TEST_F(AnswerFacts, CountsTheRequestsThatFailedWithoutAnOutage) {
+  history_ = test_slow_history();
+  for (Operation& one : history_.operations)
+    one.outcome = (&one - history_.operations.data()) % 40 == 10 ? Outcome::kFail : Outcome::kOk;
+  judge(linearizable(Judgement::kPass));
+  EXPECT_EQ(answer_of(report_).headline, "Every check passed. Clients saw no outage, but 3 requests failed.");
+  EXPECT_EQ(line("Downtime"), "shop.orders had no outage, but 3 requests failed.");
+}
+
+TEST_F(AnswerFacts, SaysThatAFaultHitOnlyOneProgram) {
+  report_.plan.by_path = {{"faults[0].do", "pause"}, {"faults[0].program", "patroni"}};
+  judge(linearizable(Judgement::kPass));
+  EXPECT_THAT(line("Test"), HasSubstr("The pause was limited to patroni."));
+}
+
 }  // namespace
 }  // namespace chamber

@@ -69,12 +69,6 @@ TEST(Answer, ItsHeadlineNamesAStandIn) {
   EXPECT_THAT(answer_of(report).headline, testing::Not(HasSubstr("stand-in")));
 }
 
-TEST(Answer, SaysThatAFaultHitOnlyOneProgram) {
-  Report report = judged_report(test_slow_history(), {});
-  report.plan.by_path = {{"faults[0].do", "pause"}, {"faults[0].program", "patroni"}};
-  EXPECT_THAT(answer_line(report, "Test"), HasSubstr("The pause was limited to patroni."));
-}
-
 TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
   Report report = judged_report(test_slow_history(), {});
   report.plan.failover_s["postgres"] = 52;
@@ -89,16 +83,6 @@ TEST(Answer, SaysWhatToWriteIfTheLeaderWasBackBeforeAnyFailover) {
       "postgres-0 was away for 10 s, and no other node became postgres.primary. A failover should take at most 8 s.");
   report.timeline.roles.push_back({.role = "postgres.primary", .holder = "postgres-1", .start_s = 8, .end_s = 30});
   EXPECT_EQ(answer_line(report, "No failover"), "");
-}
-
-TEST(Answer, CountsTheRequestsThatFailedWithoutAnOutage) {
-  History history = test_slow_history();
-  for (Operation& one : history.operations)
-    one.outcome = (&one - history.operations.data()) % 40 == 10 ? Outcome::kFail : Outcome::kOk;
-  Report report = judged_report(history, {});
-  report.verdict.overall = Judgement::kPass;
-  EXPECT_EQ(answer_of(report).headline, "Every check passed. Clients saw no outage, but 3 requests failed.");
-  EXPECT_EQ(answer_line(report, "Downtime"), "shop.orders had no outage, but 3 requests failed.");
 }
 
 // Appends of 1 to 120. The final read lacks the first `lost` and has the next `doubled` twice.
