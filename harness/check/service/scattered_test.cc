@@ -58,7 +58,7 @@ TEST(ScatteredFailures, StepsHideNoPartialOutageButTheirOwnBriefOutagesStayApart
     load.history.events.clear();
     for (int i = 0; i * every < 30; ++i) {
       for (const EventKind kind : {EventKind::kFaultStart, EventKind::kFaultUndo, EventKind::kFaultEnd})
-        load.history.events.push_back({Load::at(5 + i * every), kind, "run step"});
+        load.history.events.push_back({Load::at(5 + i * every), kind, "run step", ""});
     }
     return lengths(load);
   };
