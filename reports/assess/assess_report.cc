@@ -5,6 +5,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 #include <ranges>
+#include <set>
 
 #include "harness/base/text.h"
 #include "harness/base/whole_file.h"

@@ -2,6 +2,7 @@
 // Fills in RunRecord::setup. The command line, the cell and a team's platform each know a part.
 
 #include "fixtures/platform/platform.h"
+#include "harness/check/verdict.h"
 #include "harness/result/run_record.h"
 #include "matrix/environments/choice.h"
 
