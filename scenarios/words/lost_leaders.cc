@@ -122,7 +122,8 @@ FailoverRules failover_rules(const Plan& plan, const NamedBudgets& budgets) {
   }
   for (const LoadEntry& load : plan.load) {
     const WorkloadSpec* const spec = vocabulary.workload(*load.workload);
-    if (spec == nullptr) continue;
+    // No failover can end the outage of a load that asks the lost node on purpose.
+    if (spec == nullptr || spec->name.ends_with(".each_node")) continue;
     rules.needs[*load.name()] = with_its_needs(spec->component);
     rules.needs[*load.name()].insert(spec->through);
   }
@@ -149,6 +150,7 @@ std::vector<LostLeader> lost_leaders(const History& history, const FailoverRules
 
 std::string ended_by_undo(const std::vector<LostLeader>& lost, const FailoverRules& rules, const std::string& workload,
                           const Outage& outage) {
+  if (!rules.needs.contains(workload)) return "";
   for (const LostLeader& one : lost) {
     // The undo itself can cause an outage, and that begins with the requests that were on their way.
     const bool began_with_fault = outage.from <= std::min(one.from + one.budget, one.undo - kRecoveryMargin);

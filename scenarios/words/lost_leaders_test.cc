@@ -111,5 +111,15 @@ TEST(LostLeader, NoFailoverIsExpectedOfOtherFaults) {
   for (const LeaderRun& run : runs) EXPECT_EQ(run.judged().judgement, Judgement::kPass) << &run - runs.data();
 }
 
+TEST(LostLeader, DoesNotMatterToALoadThatAsksEachNode) {
+  const Plan plan =
+      make_plan({.file = "scenarios/failover/vault-leader-clock-ahead.yaml"}, standard_vocabulary()).value();
+  const FailoverRules rules = failover_rules(plan, {});
+  const std::vector<LostLeader> lost{{"vault.leader", "vault-0", at_ms(3000), at_ms(18'000), std::chrono::seconds(6)}};
+  const Outage outage{at_ms(3000), at_ms(20'000)};
+  EXPECT_NE(ended_by_undo(lost, rules, "vault.register", outage), "");
+  EXPECT_EQ(ended_by_undo(lost, rules, "vault.each_node", outage), "");
+}
+
 }  // namespace
 }  // namespace chamber::language::lost_leaders_test
