@@ -195,6 +195,12 @@ class Run {
       recorder_->event(EventKind::kNote, kRemarkNote, fmt::format("Node {}.", fmt::join(names, ", ")));
   }
 
+  // Pods are no processes that this one sees, and an attached platform runs on other machines.
+  [[nodiscard]] load::StarvationWatchOptions where_servers_run() const {
+    return {.servers_are_ours = request_.platform.substrate().pods() == nullptr,
+            .servers_are_here = request_.guard == nullptr};
+  }
+
   Result<void> hurt_under_load() {
     const ClockWatch clock(*recorder_);
     SecretWatch secrets([&substrate = request_.platform.substrate()] { return substrate.process_ids(); },
@@ -226,9 +232,7 @@ class Run {
     const double cpu_before = process_cpu_seconds();
     const Duration in_receivers_before = cpu_in_receivers();
     FootprintWatch footprint;
-    // Elsewhere the servers are no processes that this one sees.
-    load::StarvationWatch starvation(*recorder_, {.servers_are_ours = request_.platform.substrate().pods() == nullptr,
-                                                  .servers_are_here = request_.guard == nullptr});
+    load::StarvationWatch starvation(*recorder_, where_servers_run());
     std::jthread resources;  // the processes of somebody else's platform cannot be seen
     if (request_.guard == nullptr)
       resources = watch_resources(request_.platform.substrate(), *recorder_, *plan_.duration);
