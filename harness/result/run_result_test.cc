@@ -23,7 +23,7 @@ TEST(RunResult, EveryReleasedResultIsRead) {
     for (const FaultSpan& fault : result->observed.faults) {
       ++faults;
       EXPECT_EQ(fault.kind, fault.name.substr(0, fault.name.find(' ')));
-      EXPECT_EQ(fault.proved, true);
+      EXPECT_EQ(fault.proved, entry.path().parent_path().filename() != "step-failed") << entry.path();
     }
   }
   EXPECT_GT(faults, 0);

@@ -62,7 +62,8 @@ TEST(ScatteredFailures, StepsHideNoPartialOutageButTheirOwnBriefOutagesStayApart
     }
     return lengths(load);
   };
-  EXPECT_THAT(with_steps(Load(5, 1).refuse(5, 35, one_in(13)), 6), testing::ElementsAre(testing::DoubleNear(30, 6)));
+  const auto eighth_write = [](const Operation& one) { return one.process % 16 == 1; };
+  EXPECT_THAT(with_steps(Load(5).refuse(5, 35, eighth_write), 6), testing::ElementsAre(testing::DoubleNear(30, 6)));
   Load blips(20, 1);
   for (int from = 5; from < 35; from += 3) blips.refuse(from, from + 0.5);
   EXPECT_THAT(with_steps(blips, 3), testing::SizeIs(10));
