@@ -3,6 +3,7 @@
 
 #include "matrix/result.h"
 #include "reports/assess/findings.h"
+#include "reports/assess/fix_trial.h"
 #include "reports/tested/tested.h"
 
 namespace chamber {

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <map>
 
-#include "matrix/assess/fixes.h"
 #include "matrix/result.h"
 
 namespace chamber {
@@ -47,20 +46,5 @@ struct FailureOutcome {
 
 // The gravest first. Of those with one kind and one setting, only the largest stays.
 [[nodiscard]] std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes);
-
-struct FixTrial {
-  matrix::CandidateFix fix;
-  AssessFinding finding;
-  std::vector<FailureOutcome> before = {};
-  std::vector<FailureOutcome> after = {};
-  std::vector<FailureOutcome> stalls = {};  // with the fix
-
-  // Every run with it was better than every run without, and none brought a graver finding.
-  [[nodiscard]] bool is_recommended() const;
-  // What the finding is about in each run: lost writes, failovers or seconds. Empty unless all runs have a verdict.
-  [[nodiscard]] std::vector<double> figures(const std::vector<FailureOutcome>& runs) const;
-};
-
-[[nodiscard]] bool is_for(const matrix::CandidateFix& fix, const AssessFinding& finding);
 
 }  // namespace chamber

@@ -50,38 +50,5 @@ TEST(Assessments, NameAFailureThatLeftNoReport) {
   EXPECT_THAT(found.front().text, testing::HasSubstr("The run failed: linearizable vault.register"));
 }
 
-TEST(Assessments, RecommendOnlyWhatWasBetterInEveryRun) {
-  const auto runs = [](std::initializer_list<double> outages) {
-    std::vector<FailureOutcome> all;
-    for (const double one : outages) all.push_back(outcome_with("a", Found::kOutage, one));
-    return all;
-  };
-  FixTrial trial{{"outage", {"a"}, {"stack.postgres.ttl=20s"}, "patroni", "ttl: 20"},
-                 {Found::kOutage, "a", ""},
-                 runs({30, 24, 33}),
-                 runs({18, 20, 22})};
-  EXPECT_TRUE(trial.is_recommended());
-  const Assessment shown{.outcomes = runs({30}),
-                         .tested = {},
-                         .result = {},
-                         .trials = {{trial}},
-                         .places = {{"stack.postgres.ttl", "p.yml:9:5"}},
-                         .files = {{"patroni", "p.yml"}}};
-  EXPECT_THAT(to_terminal(assessment_document(shown, true)), testing::HasSubstr("In p.yml:9:5, write ttl: 20"));
-  FixTrial harmful = trial;
-  harmful.stalls = {outcome_with("stall", Found::kData, 1)};
-  EXPECT_FALSE(harmful.is_recommended());
-  for (const auto& spoil : std::vector<std::function<void(FailureOutcome&)>>{
-           [](FailureOutcome& run) { run.down_s = 25; }, [](FailureOutcome& run) { run.no_verdict = "error"; },
-           [](FailureOutcome& run) { run.is_lower_bound = true; },
-           [](FailureOutcome& run) {
-             run.findings.push_back({Found::kData, "a", ""});
-           }}) {
-    FixTrial spoiled = trial;
-    spoil(spoiled.after[1]);
-    EXPECT_FALSE(spoiled.is_recommended());
-  }
-}
-
 }  // namespace
 }  // namespace chamber

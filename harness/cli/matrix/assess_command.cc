@@ -5,6 +5,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/matrix/matrix_needs.h"
+#include "harness/cli/matrix/try_fixes.h"
 #include "harness/session/stand_in_consent.h"
 #include "harness/session/wire_format.h"
 #include "matrix/assess/assessment.h"
@@ -49,9 +50,8 @@ class Assessor {
     Assessment assessment = CHAMBER_TRY(assessment_of(ran));
     CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     if (options_.tries_fixes && !ran.result.interrupted) {
-      CHAMBER_CHECK(try_fixes(assessment, ran.folder));
-      if (interrupted()) assessment.not_tested.emplace_back("the rest of the fixes, because the trial was interrupted");
-      if (interrupted() && assessment.trials->empty()) assessment.trials.reset();
+      CHAMBER_CHECK(
+          try_fixes(assessment, {request_, options_, [this](const auto& one) { return plan_of(one); }, ran.folder}));
       CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     }
     if (options_.common.json) {
@@ -103,53 +103,6 @@ class Assessor {
         all.not_tested.push_back(file + ": no failure that ran uses it");
     }
     return all;
-  }
-
-  // `times` runs of one failure, in a directory of their own.
-  Result<std::vector<FailureOutcome>> run_failure(const std::string& failure, const std::vector<std::string>& overrides,
-                                                  int times, const std::filesystem::path& out) {
-    if (failure.empty() || interrupted()) return std::vector<FailureOutcome>();
-    matrix::AssessRequest request = request_;
-    request.failures = {failure};
-    request.overrides = overrides;
-    matrix::Plan plan = CHAMBER_TRY(plan_of(request));
-    matrix::repeat(plan, times);
-    MatrixOptions options = options_;
-    options.out = out;
-    options.shard = "1/1";
-    options.resume = options_.resume && std::filesystem::exists(out);
-    return outcomes_of(CHAMBER_TRY(run_planned(plan, options)).result, out);
-  }
-
-  Result<void> try_fixes(Assessment& all, const std::filesystem::path& folder) {
-    constexpr int kRuns = 3;
-    constexpr std::size_t kMostTrials = 3;
-    std::map<std::string, std::vector<FailureOutcome>> baselines;
-    std::set<const matrix::CandidateFix*> tried;
-    all.trials.emplace();
-    for (const AssessFinding& finding : ranked_findings(all.outcomes)) {
-      const FailureOutcome& first = *std::ranges::find(all.outcomes, finding.failure, &FailureOutcome::failure);
-      for (const matrix::CandidateFix& fix : all.fixes) {
-        const auto is_set = [&](const auto& setting) {
-          return setting.first + "=" + setting.second == fix.set.front();
-        };
-        if (!is_for(fix, finding) || std::ranges::any_of(first.settings, is_set) || all.trials->size() == kMostTrials ||
-            !tried.insert(&fix).second)
-          continue;
-        if (!options_.common.json) fmt::print(stderr, "trying {} for {}\n", fix.write, finding.failure);
-        std::vector<FailureOutcome>& before = baselines[finding.failure];
-        if (before.empty()) {
-          before = CHAMBER_TRY(run_failure(finding.failure, {}, kRuns - 1, folder / "fixes" / finding.failure));
-          before.insert(before.begin(), first);
-        }
-        const std::string out = folder / "fixes" / fmt::format("{}-{}", finding.failure, all.trials->size() + 1);
-        FixTrial trial{fix, finding, before, CHAMBER_TRY(run_failure(finding.failure, fix.set, kRuns, out)),
-                       CHAMBER_TRY(run_failure(fix.stall, fix.set, 1, out + "-stall"))};
-        if (interrupted()) return {};
-        all.trials->push_back(std::move(trial));
-      }
-    }
-    return {};
   }
 
   MatrixOptions options_;
