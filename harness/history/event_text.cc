@@ -40,6 +40,15 @@ EventText examination_text(const NodeExamined& one) {
   return {kFindings.at(static_cast<std::size_t>(one.health)) + one.node, one.seen};
 }
 
+std::string client_limit_text(const ClientLimit& limit) {
+  const char* const were = limit.in_transaction ? "had a transaction open" : "were connected";
+  if (limit.next == ClientLimit::Next::kNotTried)
+    return fmt::format("at least {} clients {} at once", limit.clients, were);
+  return fmt::format("{} clients {} at once, and the next {}{}", limit.clients, were,
+                     limit.next == ClientLimit::Next::kRefused ? "was refused" : "had to wait",
+                     limit.key.empty() ? "" : fmt::format("; {}'s {} is {}", limit.server, limit.key, limit.value));
+}
+
 EventText text_of_mark(const Event& event) {
   constexpr std::chrono::milliseconds kUnit(1);
   if (const auto* const one = event.as<ServersStopped>()) return {"no server for " + one->workload, one->fault};
@@ -62,6 +71,7 @@ EventText text_of_mark(const Event& event) {
     return {one->workload,
             "not independently verified: the final reads came from the driver process that ran the load"};
   if (const auto* const one = event.as<ServersGone>()) return {"no server left for " + one->workload};
+  if (const auto* const one = event.as<ClientLimit>()) return {"many clients", client_limit_text(*one)};
   if (const auto* const one = event.as<UnansweredPoll>())
     return {"unanswered poll of " + one->role, one->silent.empty() ? "answered again" : comma_list(one->silent)};
   if (const auto* const one = event.as<NodeExamined>()) return examination_text(*one);

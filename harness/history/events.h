@@ -73,6 +73,22 @@ struct ServersGone {
   CHAMBER_EVENT("servers_gone", workload)
 };
 
+// More and more clients connected on the load's path, until one was not served.
+struct ClientLimit {
+  enum class Next : std::uint8_t { kRefused, kWaited, kNotTried };
+  std::uint64_t clients = 0;  // served at the same time, beside the load's
+  Next next = Next::kNotTried;
+  bool in_transaction = false;  // each had one open; otherwise they were idle
+  // The limit that fits the number, if one does: "PgBouncer", "default_pool_size", 20.
+  std::string server = {};
+  std::string key = {};
+  std::uint64_t value = 0;
+  CHAMBER_EVENT("client_limit", clients, next, in_transaction, server, key, value)
+};
+constexpr auto stored_names(ClientLimit::Next /*any*/) {
+  return std::array{"refused", "waited", "not_tried"};
+}
+
 // Nodes
 
 struct RoleChange {
@@ -306,7 +322,7 @@ struct EventData {
                ReplicaPosition, ReplicaComparison, ResourceReading, LogsGrew, AlertChange, AlertsReadable,
                AlertsWatched, AlertRuleNote, StepNote, StepOutput, StepClaim, UnitChange, SkippedSteps, EndedAtStep,
                LostLogin, CommandRefused, TestRound, Starvation, ServersBusy, ProcessorShares, CpuSteal, ClockJump,
-               PhaseReached, StoppedEarly, RunRemark, FreeNote>
+               PhaseReached, StoppedEarly, RunRemark, FreeNote, ClientLimit>
       value;
 };
 
