@@ -1,1 +1,1 @@
-chamber_folder(chamber_cell LINKS chamber_load chamber_check chamber_disk chamber_wire)
+chamber_folder(chamber_cell LINKS chamber_load chamber_check chamber_run_result chamber_disk chamber_wire)

@@ -68,7 +68,8 @@ const Shape<Clue>& clue_shape() {
                                        .required("fact", &Clue::fact, any_text(), "")
                                        .required("seen_in", &Clue::seen_in, any_text(), "The object that shows it.")
                                        .optional("affects", &Clue::affects, any_text(), "")
-                                       .optional("topic", &Clue::topic, any_text(), "");
+                                       .optional("topic", &Clue::topic, any_text(), "")
+                                       .optional("weakness", &Clue::weakness, weakness_shape(), "");
   return shape;
 }
 

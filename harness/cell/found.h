@@ -3,11 +3,13 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "harness/cell/node.h"
 #include "harness/document/shape.h"
+#include "harness/result/weakness.h"
 
 namespace chamber {
 
@@ -38,6 +40,7 @@ struct Clue {
   // For a warning, what `fact` says to set, and the same as a value of the component's usual chart. Not stored.
   std::string setting = {};
   std::string value = {};
+  std::optional<Weakness> weakness = {};
 };
 
 // Where the administrator's credentials are.

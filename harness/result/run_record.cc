@@ -138,7 +138,9 @@ Shape<RunRecord::Platform> platform_shape() {
           .optional("affects", &P::Fact::affects, any_text(),
                     "The harm that a warning can explain: COMPONENT downtime, COMPONENT data loss, installation or "
                     "change. The last two make the run inconclusive.")
-          .optional("topic", &P::Fact::topic, any_text(), "Of a warning: failover, stale_endpoint, change, or empty.");
+          .optional("topic", &P::Fact::topic, any_text(), "Of a warning: failover, stale_endpoint, change, or empty.")
+          .optional("weakness", &P::Fact::weakness, weakness_shape(),
+                    "The failure that a warning can explain, and its cure.");
   const Shape<P::Fact> warning = document::completed<P::Fact>(fact, [](P::Fact& one, const document::Node& node) {
     if (node.find("topic") == nullptr) one.topic = old_results::topic(one.text);
   });

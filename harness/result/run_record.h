@@ -14,6 +14,7 @@
 #include "harness/document/shape.h"
 #include "harness/result/run_origin.h"
 #include "harness/result/run_setup.h"
+#include "harness/result/weakness.h"
 
 namespace chamber {
 
@@ -117,6 +118,7 @@ struct RunRecord {
       std::string seen_in;       // "StatefulSet vault/vault"
       std::string affects = {};  // of a warning: "vault downtime"
       std::string topic = {};    // of a warning: see harness/base/warning_topics.h
+      std::optional<Weakness> weakness = {};
     };
     std::string file;                // "platform.yaml"
     std::vector<Fact> found = {};    //

@@ -81,7 +81,7 @@ void note_origin(PlanRun& run) {
 
 std::vector<RunRecord::Platform::Fact> facts_of(const std::vector<Clue>& clues) {
   std::vector<RunRecord::Platform::Fact> facts;
-  for (const Clue& clue : clues) facts.push_back({clue.fact, clue.seen_in, clue.affects, clue.topic});
+  for (const Clue& clue : clues) facts.push_back({clue.fact, clue.seen_in, clue.affects, clue.topic, clue.weakness});
   return facts;
 }
 
@@ -191,7 +191,7 @@ void note_failed_jobs(const fs::path& cell, PlanRun& run) {
   if (!run.platform || interrupted()) return;
   std::vector<Clue> warnings;
   for (const auto& fact : run.platform->remarks)
-    warnings.push_back({fact.text, fact.seen_in, fact.affects, fact.topic});
+    warnings.push_back({fact.text, fact.seen_in, fact.affects, fact.topic, "", "", fact.weakness});
   const Result<void> looked = [&]() -> Result<void> {
     const auto api = CHAMBER_TRY(kubernetes::objects_from_kubeconfig(cell / kind::kKubeconfig));
     std::vector<FoundComponent> not_set_up = CHAMBER_TRY(platform_in(cell)).value_or(TeamPlatform()).components;

@@ -53,7 +53,7 @@ struct StartCell {
   Duration stop_timeout = std::chrono::minutes(1);  // how long close() waits for the cell to be gone
   const PlatformChange* change = nullptr;           // its old revision is installed; it must outlive the cell
   std::map<std::string, std::filesystem::path> given_servers = {};  // set by Target::start_cell()
-  std::map<std::string, std::string> advice = {};                   // likewise: TeamPlatform::advice
+  std::map<std::string, Clue> advice = {};                          // likewise: TeamPlatform::advice
 };
 
 struct TeamPlatform;  // harness/session/platform/team_platform.h

@@ -176,11 +176,7 @@ class KindCell final : public OwnedCell {
     return {};
   }
 
-  void reword_warnings(const std::map<std::string, std::string>& advice) {
-    for (Clue& remark : platform_->remarks) {
-      if (advice.contains(remark.fact)) remark.fact = advice.at(remark.fact);
-    }
-  }
+  void reword_warnings(const std::map<std::string, Clue>& advice) { reword(platform_->remarks, advice); }
 
   Result<void> install(const BuiltInOperator& built_in, const kind::InstallPlan& plan, const Stack& stack,
                        const CellEvent& on_event) {

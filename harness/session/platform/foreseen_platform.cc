@@ -53,9 +53,9 @@ void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints&
   for (Clue& remark : remarks) {
     const auto origin = forecast.origins.find(remark.seen_in);
     if (remark.setting.empty() || origin == forecast.origins.end()) continue;
-    std::string advice = kubernetes::rendering::with_value_named(remark, origin->second, renderer);
-    team.advice.emplace(remark.fact, advice);
-    remark.fact = std::move(advice);
+    const Clue plain = remark;
+    remark.fact = kubernetes::rendering::with_value_named(remark, origin->second, renderer);
+    add_advice(plain, remark, team.advice);
   }
   for (FoundComponent& component : team.components) {
     for (const std::string& lack : component.missing) {

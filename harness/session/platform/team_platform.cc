@@ -30,7 +30,27 @@ const document::Shape<TeamPlatform>& team_shape() {
   return shape;
 }
 
+// Two deployments can have the same warning. The names of pods cannot be foreseen, but their namespace can.
+std::string advice_key(const Clue& warning) {
+  const std::string& object = warning.seen_in;
+  return warning.fact + '\n' + (object.starts_with("Pod ") ? object.substr(0, object.find('/')) : object);
+}
+
 }  // namespace
+
+void add_advice(const Clue& plain, const Clue& reworded, std::map<std::string, Clue>& advice) {
+  // Only the deployment that is tested has weaknesses.
+  if (reworded.weakness || !advice.contains(advice_key(plain))) advice.insert_or_assign(advice_key(plain), reworded);
+}
+
+void reword(std::vector<Clue>& warnings, const std::map<std::string, Clue>& advice) {
+  for (Clue& warning : warnings) {
+    const auto found = advice.find(advice_key(warning));
+    if (found == advice.end()) continue;
+    warning.fact = found->second.fact;
+    if (warning.weakness && found->second.weakness) warning.weakness = found->second.weakness;
+  }
+}
 
 Result<void> remember(const TeamPlatform& platform, const fs::path& cell) {
   return write_whole(cell / kPlatformRecord, document::write_json(team_shape(), platform).dump(2));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,9 +28,14 @@ struct TeamPlatform {
   std::string path = {};                       // of the file, absolute
   std::string monitoring = {};                 // see Preparation::monitoring
   std::vector<std::string> chart_values = {};  // see Plan
-  // Of a foreseen one: for the text of a warning, a text that names the chart's value.
-  std::map<std::string, std::string> advice = {};
+  // Of a foreseen one: its warnings with the team's values and files in them. See reword().
+  std::map<std::string, Clue> advice = {};
 };
+
+// Only the rendering shows which value and file are behind a warning, so the cluster's warnings take them from the
+// foreseen ones. `plain` is the foreseen warning before it was reworded.
+void add_advice(const Clue& plain, const Clue& reworded, std::map<std::string, Clue>& advice);
+void reword(std::vector<Clue>& warnings, const std::map<std::string, Clue>& advice);
 
 // In the folder of a cell with one, for who runs something in it later.
 inline constexpr const char* kPlatformRecord = "platform.json";
