@@ -254,6 +254,14 @@ struct AlertRuleNote {
   CHAMBER_EVENT("alert_rule", number, name, expression, state, missing)
 };
 
+// Prometheus has no metrics of a team's component before the first fault.
+struct Unscraped {
+  std::string component = {};
+  std::string why = {};
+  bool is_test_limit = false;  // the team's own Prometheus may have them
+  CHAMBER_EVENT("unscraped", component, why, is_test_limit)
+};
+
 // The machine
 
 // A stretch in which "harness", "cell" or "machine" got too little CPU time begins or ends.
@@ -320,9 +328,9 @@ struct EventData {
                LoadComponent, FirstFailure, DriverOffence, OwnFinalReads, ServersGone, RoleChange, UnansweredPoll,
                LoggedEvent, NodeStateSeen, NodeExamined, NodeRestarted, CrashesWatched, ServerCrash, DiskReading,
                ReplicaPosition, ReplicaComparison, ResourceReading, LogsGrew, AlertChange, AlertsReadable,
-               AlertsWatched, AlertRuleNote, StepNote, StepOutput, StepClaim, UnitChange, SkippedSteps, EndedAtStep,
-               LostLogin, CommandRefused, TestRound, Starvation, ServersBusy, ProcessorShares, CpuSteal, ClockJump,
-               PhaseReached, StoppedEarly, RunRemark, FreeNote, ClientLimit>
+               AlertsWatched, AlertRuleNote, Unscraped, StepNote, StepOutput, StepClaim, UnitChange, SkippedSteps,
+               EndedAtStep, LostLogin, CommandRefused, TestRound, Starvation, ServersBusy, ProcessorShares, CpuSteal,
+               ClockJump, PhaseReached, StoppedEarly, RunRemark, FreeNote, ClientLimit>
       value;
 };
 

@@ -114,6 +114,11 @@ Result<TeamPlatform> Target::expected_platform(const language::Plan& plan) const
   return team;
 }
 
+Result<std::string> Target::monitoring() const {
+  CHAMBER_CHECK(require_platform());
+  return foreseen_ ? foreseen_->monitoring : "";
+}
+
 Result<std::vector<std::string>> Target::lacks(const language::Plan& plan) const {
   const TeamPlatform team = CHAMBER_TRY(expected_platform(plan));
   std::vector<std::string> names;

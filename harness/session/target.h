@@ -44,6 +44,8 @@ class Target {
   [[nodiscard]] Result<std::string> why_not_on_platform(const language::Plan& plan) const;
   // The platform that the plan would meet, as far as that is known without a cell. It may have no components.
   [[nodiscard]] Result<TeamPlatform> expected_platform(const language::Plan& plan) const;
+  // See TeamPlatform::monitoring. Empty without a platform file.
+  [[nodiscard]] Result<std::string> monitoring() const;
   // The components, roles and actions of the plan's stack that the platform does not have.
   [[nodiscard]] Result<std::vector<std::string>> lacks(const language::Plan& plan) const;
   // The plan's stack, without the built-in components that the platform is known not to need.

@@ -92,6 +92,7 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
   report.commands = command_timelines(history, report.verdict, report.plan);
   report.faults = named_faults(history, report.plan);
   report.alert_rules = alert_rule_timelines(history);
+  for (const auto& [at, one] : history.all<Unscraped>()) report.unscraped.push_back(one);
   for (const auto& [at, remark] : history.all<RunRemark>()) {
     if (!std::ranges::contains(report.remarks, remark.text)) report.remarks.push_back(remark.text);
   }

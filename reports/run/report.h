@@ -8,6 +8,7 @@
 
 #include "harness/base/result.h"
 #include "harness/check/verdict.h"
+#include "harness/history/events.h"
 #include "harness/result/run_result.h"
 #include "reports/changes/changes.h"
 #include "reports/evidence/alert_rules.h"
@@ -38,6 +39,7 @@ struct Report {
   std::vector<NamedFault> faults = {};
   Changes changes = {};
   std::vector<AlertRuleTimeline> alert_rules = {};
+  std::vector<Unscraped> unscraped = {};
   std::vector<std::string> remarks = {};  // see RunRemark
   std::vector<RequestGroup> requests = {};
   std::string server_state = {};
