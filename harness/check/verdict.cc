@@ -217,7 +217,8 @@ doc::Shape<std::vector<Loss>> losses_shape() {
           .required("from_s", &Loss::from_s, doc::any_number(), "When the oldest of them was acknowledged.")
           .required("length_s", &Loss::length_s, doc::any_number(), "The figure that an RPO limits.")
           .optional("limit_s", &Loss::limit_s, doc::any_number(), "From `lost_since` or `rpo`.")
-          .required("is_restore", &Loss::is_restore, doc::flag(), "A restore took them back on purpose."));
+          .required("is_restore", &Loss::is_restore, doc::flag(), "A restore took them back on purpose.")
+          .optional("at_least", &Loss::at_least, doc::flag(), "It is as long as the injected lag, so a lower bound."));
 }
 
 const doc::Shape<Verdict>& verdict_shape() {

@@ -127,6 +127,7 @@ struct Loss {
   double length_s = 0;                 // the figure that an RPO limits
   std::optional<double> limit_s = {};  // that the scenario gives this fault
   bool is_restore = false;
+  bool at_least = false;  // it is as long as the lag that chamber injected, so it is a lower bound
 
   [[nodiscard]] bool is_covered() const { return is_restore || (limit_s && length_s <= *limit_s); }
 };

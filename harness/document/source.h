@@ -47,6 +47,8 @@ class Source {
   [[nodiscard]] std::string text() const;
   // The file that it stands in; "" where it stands in none.
   [[nodiscard]] std::string file() const { return kind_ == Kind::kFile ? *name_ : std::string(); }
+  // 0 where it stands in no file.
+  [[nodiscard]] int line() const { return line_; }
 
   // Files in the order of their names, then positions; overrides and the rest behind all files.
   [[nodiscard]] std::strong_ordering operator<=>(const Source& other) const;

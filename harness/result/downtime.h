@@ -1,6 +1,7 @@
 // The one answer to "how long was it down?".
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -29,6 +30,10 @@ struct Downtime {
   std::string at_least_because = {};              // see OutageSpan
   std::vector<Loss> losses = {};
   std::optional<double> rpo_s = {};  // of the stack
+
+  // The test itself limited the figure. It then reads "at least", and meets no rule of a gate.
+  [[nodiscard]] bool is_lower_bound() const { return !ended || !at_least_because.empty(); }
+  [[nodiscard]] bool loss_is_lower_bound() const { return std::ranges::any_of(losses, &Loss::at_least); }
 };
 
 [[nodiscard]] Downtime downtime(const Verdict& verdict, const WorkloadTimeline& workload);

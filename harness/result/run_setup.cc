@@ -2,7 +2,10 @@
 
 #include <fmt/ranges.h>
 
+#include <nlohmann/json.hpp>
+
 #include "harness/document/json_value.h"
+#include "harness/document/quantity.h"
 
 namespace chamber {
 namespace {
@@ -33,6 +36,17 @@ void RunSetup::add_override(std::string_view assignment) {
   if (equals != std::string::npos) overrides[std::string(assignment.substr(0, equals))] = assignment.substr(equals + 1);
 }
 
+bool RunSetup::repeats_files(const std::string& path) const {
+  if (!overrides.contains(path) || !of_files.contains(path)) return false;
+  const std::string& given = overrides.at(path);
+  const std::string& written = of_files.at(path);
+  if (written.starts_with('{'))
+    return nlohmann::json::parse(given, nullptr, false) == nlohmann::json::parse(written, nullptr, false);
+  const auto given_time = document::parse_duration(given);
+  const auto written_time = document::parse_duration(written);
+  return given == written || (given_time && written_time && *given_time == *written_time);
+}
+
 std::string RunSetup::variant() const {
   RunSetup all{.overrides = overrides};
   if (tuning == "upstream") all.add_override(kUpstreamTuning);
@@ -52,25 +66,41 @@ std::string RunSetup::with_tuning(const std::string& case_variant) const {
 document::Shape<RunSetup> run_setup_shape() {
   using document::any_text;
   using D = SetupDifference;
-  const document::Shape<D> difference =
-      document::Object<D>("a difference")
-          .required("source", &D::source, any_text(), "The file, object or component that differs.")
-          .required("text", &D::text, any_text(), "")
-          .required("component", &D::component, any_text(), "Empty: any.")
-          .required("affects_figures", &D::affects_figures, document::flag(), "It can change a downtime or a loss.");
+  document::Object<D> difference("a difference");
+  difference.required("source", &D::source, any_text(), "The file, object or component that differs.")
+      .required("text", &D::text, any_text(), "")
+      .required("component", &D::component, any_text(), "Empty: any.")
+      .required("affects_figures", &D::affects_figures, document::flag(), "It can change a downtime or a loss.");
+  document::add_unless_empty(difference, "warning", &D::warning, any_text(), "A weakness of the team's own files.");
+  using K = WrittenKey;
+  const document::Shape<K> key =
+      document::Object<K>("a key")
+          .required("name", &K::name, any_text(), "The component, and the key's usual name.")
+          .required("key", &K::key, any_text(), "As the file spells it.")
+          .required("separator", &K::separator, any_text(), "Between the key and its value.")
+          .required("value", &K::value, any_text(), "The default, if the file lacks the key.")
+          .required("file", &K::file, any_text(), "")
+          .required("line", &K::line, document::count<int>(), "0: the file lacks the key.");
   using S = RunSetup;
-  return document::Object<S>("a setup")
-      .required("environment", &S::environment, any_text(), "Empty: the scenario as it is written.")
+  document::Object<S> setup("a setup");
+  setup.required("environment", &S::environment, any_text(), "Empty: the scenario as it is written.")
       .required("tuning", &S::tuning, any_text(), "fast or upstream; empty with a platform.")
       .required("platform", &S::platform, any_text(), "The platform or attach file; may be empty.")
       .required("overrides", &S::overrides, document::map_of(document::text(), any_text(), "a map of values"),
                 "Of --set.")
       .required("summary", &S::summary, any_text(), "For people.")
-      .required("differences", &S::differences, document::many(difference), "From the team's files or platform.")
+      .required("differences", &S::differences, document::many(difference.shape()),
+                "From the team's files or platform.")
       .required("data", &S::data, any_text(), "How much data there was, and where; may be empty.")
       .optional("nodes", &S::nodes,
                 document::map_of(document::text(), document::whole({0, INT32_MAX}), "a map of counts"),
                 "The number of nodes of each component.");
+  document::add_unless_empty(setup, "of_files", &S::of_files,
+                             document::map_of(document::text(), any_text(), "a map of values"),
+                             "The settings that the team's files give.");
+  document::add_unless_empty(setup, "keys", &S::keys, document::many(key),
+                             "The keys of the team's files that can explain a finding.");
+  return setup;
 }
 
 RunSetup setup_of_command(std::string_view command) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/document/shape.h"
+#include "harness/document/written_key.h"
 
 namespace chamber {
 
@@ -15,6 +16,7 @@ struct SetupDifference {
   std::string text;              // "ignored: consul"
   std::string component = {};    // empty: any
   bool affects_figures = false;  // it can change a downtime or a loss, so the first screen shows it
+  std::string warning = {};      // no change, but a weakness of the team's own; `text` has it behind a label
 };
 
 struct RunSetup {
@@ -26,11 +28,15 @@ struct RunSetup {
   std::map<std::string, std::string> overrides = {};  // of --set, by path
   std::string summary = {};                           // "upstream's timeouts and synchronous replication"
   std::vector<SetupDifference> differences = {};
-  std::string data = {};                           // how much there was, and where
-  std::map<std::string, std::int64_t> nodes = {};  // of each component; empty before 0.11.0
+  std::string data = {};                             // how much there was, and where
+  std::map<std::string, std::int64_t> nodes = {};    // of each component; empty before 0.11.0
+  std::map<std::string, std::string> of_files = {};  // the settings that the team's files give, by path; likewise
+  std::vector<WrittenKey> keys = {};                 // of those files, that can explain a finding; likewise
 
   // Takes in "PATH=VALUE".
   void add_override(std::string_view assignment);
+  // Whether the override only hands on a value of the team's files, as that of a matrix does.
+  [[nodiscard]] bool repeats_files(const std::string& path) const;
   // What keeps a run from being compared with the plain scenario: "duration=30s, stack.tuning=upstream".
   [[nodiscard]] std::string variant() const;
   // The variant of a matrix's case, with upstream's tuning if the run had it.

@@ -11,8 +11,8 @@
 namespace chamber {
 
 struct Phrase {
-  // The first three follow Judgement.
-  enum class Style : std::uint8_t { kPass, kFail, kDoubt, kPlain, kBold, kSoft, kCode, kItem, kOutput };
+  // The first three follow Judgement. In kProse, a pair of backticks marks code.
+  enum class Style : std::uint8_t { kPass, kFail, kDoubt, kPlain, kBold, kSoft, kCode, kItem, kOutput, kProse };
   using enum Style;
 
   // Implicit, so that a row of a table is a plain list of strings.

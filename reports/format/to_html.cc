@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "harness/base/text.h"
 #include "reports/format/document.h"
 #include "reports/format/escape.h"
 
@@ -21,6 +22,14 @@ std::string html_icon(Judgement judgement) {
       kPaths.at(static_cast<std::size_t>(judgement)));
 }
 
+std::string html_prose(const std::string& safe) {
+  const std::vector<std::string> pieces = text::split_all(safe, "`");
+  if (pieces.size() % 2 == 0) return "<p>" + safe + "</p>";
+  std::string out = "<p>";
+  for (std::size_t i = 0; i < pieces.size(); ++i) out += i % 2 == 0 ? pieces[i] : "<code>" + pieces[i] + "</code>";
+  return out + "</p>";
+}
+
 std::string html_phrase(const Phrase& phrase) {
   if (!phrase.markup.empty()) return phrase.markup;
   std::string safe = escape_markup(phrase.text);
@@ -29,6 +38,7 @@ std::string html_phrase(const Phrase& phrase) {
     const auto judgement = static_cast<Judgement>(phrase.style);
     return fmt::format("<span class=\"judged {}\">{} {}</span>", to_string(judgement), html_icon(judgement), safe);
   }
+  if (phrase.style == Phrase::kProse) return html_prose(safe);
   if (phrase.style == Phrase::kBold) return "<b>" + safe + "</b>";
   if (phrase.style == Phrase::kCode) return "<code>" + safe + "</code>";
   if (phrase.style == Phrase::kOutput) return "<pre>" + safe + "</pre>";

@@ -10,8 +10,19 @@
 namespace chamber {
 namespace {
 
+// A table's row ends at a bar even within code, so such a text is escaped as a whole.
+std::string markdown_prose(const std::string& words) {
+  const std::vector<std::string> pieces = text::split_all(escape_terminal(words), "`");
+  if (pieces.size() % 2 == 0 || words.contains('|') || words.contains("``")) return escape_markdown(words);
+  std::string out;
+  for (std::size_t i = 0; i < pieces.size(); ++i)
+    out += i % 2 == 0 ? escape_markdown(pieces[i]) : "`" + pieces[i] + "`";
+  return out;
+}
+
 std::string markdown_phrase(const Phrase& phrase) {
   constexpr std::array kSigns{"✅ ", "❌ ", "❔ "};
+  if (phrase.style == Phrase::kProse) return markdown_prose(phrase.text);
   const std::string safe = escape_markdown(phrase.text);
   if (phrase.style <= Phrase::kDoubt) return kSigns.at(std::to_underlying(phrase.style)) + safe;
   return phrase.style == Phrase::kBold ? "**" + safe + "**" : safe;

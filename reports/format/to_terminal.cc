@@ -42,7 +42,7 @@ class TerminalWriter {
   static constexpr std::size_t kIndent = 16;
 
   [[nodiscard]] std::string painted(const Phrase& phrase) const {
-    constexpr std::array<std::string_view, 9> kCodes{"1;32", "1;31", "1;33", "", "1", "2", "", "", ""};
+    constexpr std::array<std::string_view, 10> kCodes{"1;32", "1;31", "1;33", "", "1", "2", "", "", "", ""};
     const std::string_view code = kCodes.at(std::to_underlying(phrase.style));
     const std::string safe = escape_terminal(phrase.text);
     return style_.colour && !code.empty() ? fmt::format("\x1b[{}m{}\x1b[0m", code, safe) : safe;

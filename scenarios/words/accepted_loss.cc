@@ -32,6 +32,24 @@ bool can_fail_by_loss(const CheckKind& kind) {
          kind.name != "audit_complete";
 }
 
+// The faults that delay the store's packets, or that cut links between its own nodes.
+std::map<std::size_t, Duration> injected_lags(const Plan& plan, const std::string& store) {
+  const auto names_store = [&](const std::string& targets) {
+    return std::ranges::any_of(targets_in(targets),
+                               [&](const std::string& one) { return component_named_by(one) == store; });
+  };
+  std::map<std::size_t, Duration> lags;
+  for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+    const FaultEntry& fault = plan.faults[i];
+    const FaultSpec* const spec = standard_vocabulary().fault(*fault.kind);
+    if (spec == nullptr || !spec->effects.on_links || !fault.target || !names_store(**fault.target)) continue;
+    const Result<Duration> delay = fault.parameters.get<Duration>("add");
+    const std::string to = text_of(fault.parameters, "to");
+    if (to.empty() ? delay.ok() : names_store(to)) lags[i] = delay ? *delay : Duration::max();
+  }
+  return lags;
+}
+
 }  // namespace
 
 Result<LossLimit> loss_limit(const CheckRequest& request) {
@@ -64,6 +82,7 @@ std::vector<StepRollback> step_rollbacks(const Plan& plan, const LoadEntry& load
 Result<LossRules> loss_rules(const CheckRequest& request) {
   const LoadEntry& load = *CHAMBER_TRY(request.load());
   LossRules rules{.workload = request.subject(), .rpo = CHAMBER_TRY(stated_rpo(request))};
+  rules.lags = injected_lags(request.plan, store_of(request));
   rules.steps = step_rollbacks(request.plan, load);
   if (const WorkloadSpec* const workload = standard_vocabulary().workload(*load.workload))
     rules.restore = rollback_of(request.plan, *workload);

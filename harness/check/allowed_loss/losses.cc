@@ -75,6 +75,23 @@ void add_unread_writes(const std::vector<WriteLife>& lives, const Window& backup
   }
 }
 
+// The lag grows from the start of its fault until another fault ends the lost writes, or until it is undone.
+bool is_as_long_as_injected_lag(const MeasuredLoss& loss, const History& history, const LossRules& rules) {
+  constexpr Duration kBetweenWrites = std::chrono::seconds(1);
+  const std::vector<FaultRecord> faults = disturbing_records(history);
+  return std::ranges::any_of(faults, [&](const FaultRecord& fault) {
+    const auto most = fault.index ? rules.lags.find(*fault.index) : rules.lags.end();
+    if (most == rules.lags.end() || fault.proof == nullptr || !fault.overlaps(loss.oldest(), loss.newest()))
+      return false;
+    Instant until = fault.removal();
+    for (const FaultRecord& other : faults) {
+      if (other.from > fault.from && other.from >= loss.newest() - kBetweenWrites) until = std::min(until, other.from);
+    }
+    const Duration lag = std::min(most->second, until - fault.proof->at);
+    return loss.length() >= lag - std::min(kBetweenWrites, lag / 2);
+  });
+}
+
 }  // namespace
 
 std::optional<Duration> LossRules::allowed(const FaultRecord& fault) const {
@@ -100,6 +117,7 @@ Loss MeasuredLoss::figures(const History& history, const LossRules& rules) const
   if (!cause) return loss;
   loss.cause = cause->what;
   loss.is_restore = rules.is_restore(*cause);
+  loss.at_least = !loss.is_restore && is_as_long_as_injected_lag(*this, history, rules);
   if (const std::optional<Duration> allowed = rules.allowed(*cause)) loss.limit_s = seconds(*allowed);
   return loss;
 }

@@ -1,6 +1,7 @@
 // The one list of a workload's losses. `lost_since`, `rpo`, the answer, `measure` and the gate all read it.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -36,6 +37,8 @@ struct LossRules {
   std::optional<Duration> rpo = {};
   std::vector<StepRollback> steps = {};
   std::string restore = {};  // the kind of action that takes writes back
+  // The faults that make replicas lag, by index in the plan, each with the most lag that it can cause.
+  std::map<std::size_t, Duration> lags = {};
 
   // How many seconds of writes this fault may lose. Nothing: no write at all, unless it is a restore.
   [[nodiscard]] std::optional<Duration> allowed(const FaultRecord& fault) const;

@@ -9,6 +9,7 @@
 
 #include "harness/cell/team_hosts.h"
 #include "harness/document/source.h"
+#include "harness/document/written_key.h"
 
 namespace chamber::language {
 
@@ -73,6 +74,7 @@ struct FileReading {
   std::vector<FileKey> keys = {};
   std::vector<FileSetting> settings = {};  // of two with the same name, the later one counts
   std::map<std::string, std::string> log_texts = {};
+  std::vector<WrittenKey> quoted = {};  // the keys that the component's causes.yaml names
 };
 
 }  // namespace chamber::language
