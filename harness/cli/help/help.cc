@@ -30,6 +30,17 @@ const CLI::App& chosen_command(const CLI::App& app) {
 
 class CommandsByJob final : public CLI::Formatter {
  public:
+  std::string make_description(const CLI::App* app) const override {
+    return app->get_description() + R"(.
+
+Try these first:
+  chamber assess --example                  Find the weaknesses of an example Vault and PostgreSQL
+  chamber assess vault.hcl patroni.yml      Do the same with your own files, or with a directory
+  chamber run vault-leader-killed           Kill the Vault leader under load, and get a verdict
+
+)";
+  }
+
   std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode /*mode*/) const override {
     std::string text;
     std::string_view job;

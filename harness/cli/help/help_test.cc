@@ -42,6 +42,12 @@ TEST_F(CommandLineHelp, EachCommandIsListedAndHasExamplesAndExitCodes) {
   expect_help_below(app_, {});
 }
 
+TEST_F(CommandLineHelp, StartsWithThreeCommandsToTry) {
+  const std::string help = help_of(app_, {}).value();
+  EXPECT_THAT(help.substr(0, help.find("Usage:")), testing::HasSubstr("Try these first:\n  chamber assess --example "));
+  EXPECT_THAT(help_of(app_, {"run"}).value(), testing::Not(testing::HasSubstr("Try these first")));
+}
+
 TEST_F(CommandLineHelp, AMistypedWordGetsASuggestion) {
   EXPECT_THAT(advice_for("mesure x"), testing::HasSubstr("did you mean \"measure\"?"));
   EXPECT_THAT(advice_for("matrix rnu quick"), testing::HasSubstr("did you mean \"run\"?"));
