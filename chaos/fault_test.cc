@@ -19,7 +19,7 @@ TEST_F(FaultTest, AProgramCrashesUnderItsSupervisor) {
   ASSERT_TRUE(crash->apply());
   const auto proof = crash->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
-  EXPECT_THAT(*proof, HasSubstr(fmt::format("{}", before[0])));
+  EXPECT_THAT(*proof, HasSubstr(fmt::format("(PID {})", before[0].id)));
   EXPECT_EQ(substrate_.processes().processes_in("vault-0")[1], before[1]) << "its supervisor was hurt";
   EXPECT_THAT(make_of_program("crash", "minio")->apply().error().message(), HasSubstr("nothing on vault-0 runs minio"));
   EXPECT_THAT(make_of_program("crash", "")->apply().error().message(), HasSubstr("a program is needed"));
@@ -29,7 +29,8 @@ TEST_F(FaultTest, AProofNamesOnlyAFewOfManyProcesses) {
   for (int i = 0; i < 39; ++i) substrate_.supervise("vault-0");
   const auto kill = make("kill");
   ASSERT_TRUE(kill->apply());
-  EXPECT_THAT(kill->prove({}).value(), testing::ContainsRegex("^vault-0: [^,]*, [^,]*, [^,]* and 37 more gone"));
+  EXPECT_THAT(kill->prove({}).value(),
+              testing::ContainsRegex("^the processes [^,]*, [^,]*, [^,]* and 37 more are gone from vault-0"));
 }
 
 TEST_F(FaultTest, AProgramStandsStillWhileItsSupervisorRuns) {
@@ -101,8 +102,8 @@ TEST_F(FaultTest, AHostThatLosesItsPowerIsSilentAndForgetful) {
   ASSERT_TRUE(fault->apply());
   const auto proof = fault->prove({});
   ASSERT_TRUE(proof) << proof.error().message();
-  EXPECT_THAT(*proof,
-              HasSubstr("1 vault gone, 3 writes of 4096 bytes to 2 files and 1 changes of names were not synced"));
+  EXPECT_THAT(*proof, HasSubstr("vault (PID 1) is gone from vault-0, 3 writes of 4096 bytes to 2 files and 1 changes "
+                                "of names were not synced"));
   EXPECT_THAT(*proof, HasSubstr("nothing answers"));
   ASSERT_TRUE(fault->undo());
   EXPECT_EQ(substrate_.processes().processes_in("vault-0").size(), 1U);

@@ -30,6 +30,11 @@ std::string listed_processes(const std::vector<NodeProcess>& processes) {
   return fmt::format("{} and {} more", fmt::join(std::span(processes).first(kShown), ", "), processes.size() - kShown);
 }
 
+std::string ended_on(const std::string& node, const std::vector<NodeProcess>& processes) {
+  if (processes.size() != 1) return fmt::format("the processes {} are gone from {}", listed_processes(processes), node);
+  return fmt::format("{} (PID {}) is gone from {}", processes.front().program, processes.front().id, node);
+}
+
 // A fault on a node where nothing runs would prove itself without any effect, unless it keeps the node down for longer.
 Result<void> require_running_or_down(Substrate& substrate, const std::string& node) {
   if (substrate.processes().is_down(node) || !running_processes(substrate, node).empty()) return {};
@@ -106,8 +111,7 @@ class EndingFault : public HoldingFault {
   Result<std::string> prove_gone(const std::string& node) {
     const auto left = substrate_.processes().processes_in(node);
     if (!left.empty()) return fail(ErrorKind::kSystem, "{} still runs {}", node, listed_processes(left));
-    return died_[node].empty() ? node + ": stays down"
-                               : fmt::format("{}: {} gone", node, listed_processes(died_[node]));
+    return died_[node].empty() ? node + " stays down" : ended_on(node, died_[node]);
   }
 
  private:
@@ -140,7 +144,7 @@ class Kill final : public EndingFault {
                                  if (!answer) return {};
                                  return fail(ErrorKind::kSystem, "it still accepts connections");
                                }));
-      proof += fmt::format(", port {} refused", port.number);
+      proof += fmt::format(", and port {} refuses connections", port.number);
     }
     return proof;
   }
@@ -190,7 +194,7 @@ class Crash final : public NodeFault {
                                  }
                                  return {};
                                }));
-      proof += fmt::format("{}{}: {} gone", proof.empty() ? "" : "; ", node, listed_processes(died_[i]));
+      proof += (proof.empty() ? "" : "; ") + ended_on(node, died_[i]);
     }
     return proof;
   }
@@ -293,7 +297,7 @@ class LosePower final : public EndingFault {
       if (answer.error().kind() != ErrorKind::kTimeout) {
         return fail(ErrorKind::kSystem, "{} answers, although only to refuse: {}", node, answer.error());
       }
-      proof += ", nothing answers";
+      proof += ", and nothing answers";
     }
     return proof;
   }

@@ -191,10 +191,11 @@ void Progress::brought_up(const nlohmann::json& bring_up) {
     path += fmt::format("{}{} {:.2f}s", path.empty() ? "" : " → ", task.at("name").get<std::string>(), took);
   }
   const double servers_s = bring_up.at("total_s").get<double>();
-  std::string took = fmt::format("{:.2f}s", servers_s);
+  std::string text = fmt::format("The servers came up in {:.1f} s.", servers_s);
   if (const std::optional<Instant> began = std::exchange(cluster_began_, std::nullopt))
-    took = fmt::format("{:.2f}s with the cluster, {} of that for the built-in servers", seconds(now() - *began), took);
-  line(fmt::format("up in {}{}", took, verbose_ ? "; critical path: " + path : ""));
+    text = fmt::format("The cluster came up in {:.1f} s, of which the built-in servers took {:.1f} s.",
+                       seconds(now() - *began), servers_s);
+  line(verbose_ ? fmt::format("{} The critical path was {}.", text, path) : text);
 }
 
 }  // namespace chamber

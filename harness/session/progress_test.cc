@@ -55,12 +55,12 @@ TEST(ProgressLines, LackAStepsStandardOutputWhereAMatrixStoresThem) {
 TEST(ProgressLines, ShowFaultsAndFailuresAndTheRestOnlyWhenVerbose) {
   const std::string brief = progress_of_a_run(false);
   const std::string verbose = progress_of_a_run(true);
-  for (const char* always :
-       {"kind: network", "failed   dcs: start: refused", "up in 2.00s", "fault    kill vault-0", "61 of 90 s"}) {
+  for (const char* always : {"kind: network", "failed   dcs: start: refused", "The servers came up in 2.0 s.",
+                             "fault    kill vault-0", "61 of 90 s"}) {
     EXPECT_THAT(brief, HasSubstr(always));
     EXPECT_THAT(verbose, HasSubstr(always));
   }
-  for (const char* detail : {"up       vault: start", "retry    vault: start", "critical path: certificates",
+  for (const char* detail : {"up       vault: start", "retry    vault: start", "The critical path was certificates",
                              "found: 3 replicas", "phase    secrets done", "11 of 90 s"}) {
     EXPECT_THAT(brief, Not(HasSubstr(detail)));
     EXPECT_THAT(verbose, HasSubstr(detail));

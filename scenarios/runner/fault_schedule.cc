@@ -128,7 +128,7 @@ void FaultSchedule::start_steps() {
         .stop = request_.stop,
         .removed = context_.steps == nullptr ? std::set<std::string>() : context_.steps->removed()};
     request_.progress("step",
-                      fmt::format("the steps have ended; the nodes get {} to recover", human(options.patience)));
+                      fmt::format("The steps have ended. The nodes get {} to recover.", human(options.patience)));
     // The final examination records what it finds.
     static_cast<void>(examine_nodes(platform.substrate(), platform.components(), options).ok());
   };

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <ranges>
@@ -217,8 +218,9 @@ class Run {
     CHAMBER_CHECK(side_by_side(parts_, [](Part& part) { return part.loop->make_ready(); }));
     if (!parts_.empty()) {
       request_.progress("load", language::has_steps(plan_.faults)
-                                    ? *plan_.name + " until its steps have ended"
-                                    : fmt::format("{} for {}", *plan_.name, human(*plan_.duration)));
+                                    ? fmt::format("The load of {} runs until its steps have ended.", *plan_.name)
+                                    : fmt::format("The load of {} runs for {:g} s.", *plan_.name,
+                                                  std::round(seconds(*plan_.duration))));
     }
     roles.board().watch_loads([this](const std::string& name) {
       Part& part = *std::ranges::find_if(parts_, [&](const Part& one) { return *one.entry->name() == name; });

@@ -117,7 +117,7 @@ nlohmann::json environment_rows(const matrix::Environment& environment, std::vec
 
 void announce_setup(const language::ResolvedStack& stack, const matrix::ChosenEnvironment& environment,
                     const std::vector<std::string>& overrides, Progress& progress) {
-  progress.line("with " + language::setup_text(stack, language::standard_vocabulary()));
+  progress.line(fmt::format("The servers run with {}.", language::setup_text(stack, language::standard_vocabulary())));
   for (const matrix::OverriddenSetting& lost : *environment.overridden) {
     const std::string path = "stack." + lost.path + "=";
     if (std::ranges::none_of(overrides, [&](const std::string& one) { return one.starts_with(path); }))
