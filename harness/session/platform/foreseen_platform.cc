@@ -11,7 +11,7 @@
 #include "fixtures/kubernetes/discovery/forecast.h"
 #include "fixtures/kubernetes/discovery/obstacles.h"
 #include "fixtures/kubernetes/discovery/remarks.h"
-#include "fixtures/kubernetes/sources/render/values.h"
+#include "fixtures/kubernetes/sources/render/cures.h"
 #include "fixtures/registry/registry.h"
 #include "harness/session/client/cell_client.h"
 #include "harness/session/platform/render_tools.h"
@@ -44,7 +44,8 @@ void add_obstacles(const kubernetes::Forecast& forecast, TeamPlatform& team) {
   }
 }
 
-void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints, kubernetes::Renderer& renderer,
+void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints& hints,
+                  const std::vector<kubernetes::RenderedSource>& sources, kubernetes::Renderer& renderer,
                   TeamPlatform& team) {
   team.components = kubernetes::recognise(forecast.inventory, forecast.known, hints);
   add_obstacles(forecast, team);
@@ -54,7 +55,7 @@ void recognise_in(const kubernetes::Forecast& forecast, const kubernetes::Hints&
     const auto origin = forecast.origins.find(remark.seen_in);
     if (remark.setting.empty() || origin == forecast.origins.end()) continue;
     const Clue plain = remark;
-    remark.fact = kubernetes::rendering::with_value_named(remark, origin->second, renderer);
+    remark = kubernetes::rendering::with_cure_named(plain, origin->second, sources, renderer);
     add_advice(plain, remark, team.advice);
   }
   for (FoundComponent& component : team.components) {
@@ -129,7 +130,7 @@ Result<TeamPlatform> foresee(const kubernetes::PlatformFile& platform, const ser
     }
   }
   try {
-    recognise_in(forecast, platform.hints, tools->renderer(), team);
+    recognise_in(forecast, platform.hints, preparation.sources, tools->renderer(), team);
   } catch (const nlohmann::json::exception& problem) {
     give_up(fmt::format("a manifest is malformed: {}", problem.what()), team.file);
   }
