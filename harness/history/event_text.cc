@@ -65,6 +65,8 @@ EventText text_of_mark(const Event& event) {
     return {"event missed", one->trigger + (one->has_come ? " came, but " : " did not come ") + one->rest};
   if (const auto* const one = event.as<NotServed>()) return {"not served", one->why};
   if (const auto* const one = event.as<Intervention>()) return {"chamber helped " + one->component, one->why};
+  if (const auto* const one = event.as<KeySharesEntered>()) return {"chamber entered key shares", one->node};
+  if (const auto* const one = event.as<StartRetried>()) return {"chamber started a server again", one->node};
   if (const auto* const one = event.as<GuaranteeSeen>())
     return {one->by, one->guarantee.empty() ? one->seen : one->guarantee + ": " + one->seen};
   if (const auto* const one = event.as<OwnFinalReads>())

@@ -330,7 +330,7 @@ struct EventData {
                ReplicaPosition, ReplicaComparison, ResourceReading, LogsGrew, AlertChange, AlertsReadable,
                AlertsWatched, AlertRuleNote, Unscraped, StepNote, StepOutput, StepClaim, UnitChange, SkippedSteps,
                EndedAtStep, LostLogin, CommandRefused, TestRound, Starvation, ServersBusy, ProcessorShares, CpuSteal,
-               ClockJump, PhaseReached, StoppedEarly, RunRemark, FreeNote, ClientLimit>
+               ClockJump, PhaseReached, StoppedEarly, RunRemark, KeySharesEntered, StartRetried, FreeNote, ClientLimit>
       value;
 };
 

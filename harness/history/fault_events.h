@@ -113,6 +113,21 @@ struct Intervention {
   CHAMBER_EVENT("intervention", component, why)
 };
 
+// chamber gave a sealed node its key shares, as people would.
+struct KeySharesEntered {
+  std::string node = {};
+  bool is_planned = false;    // in an operation that people attend, such as a rolling restart
+  bool was_needed = false;    // chamber had held them back, and clients were not served without them
+  std::string unsealer = {};  // the part of the platform that should have done it, if there is one
+  CHAMBER_EVENT("key_shares_entered", node, is_planned, was_needed, unsealer)
+};
+
+// A server exited while it started, as Vault does without its key service, and chamber started it again.
+struct StartRetried {
+  std::string node = {};
+  CHAMBER_EVENT("start_retried", node)
+};
+
 // What an action or an observer verified itself.
 struct GuaranteeSeen {
   std::string by = {};  // the kind of action, or the name of the observer's check
