@@ -21,6 +21,8 @@
 
 namespace chamber::matrix {
 
+class SharedCell;  // matrix/run/shared_cell.h
+
 struct RunningCase {
   std::string id;
   int attempt = 1;
@@ -32,7 +34,8 @@ struct Progress {
   std::size_t total = 0;
   std::size_t failed = 0;  // of those done: whatever is not passed
   std::vector<RunningCase> running = {};
-  double remaining_s = 0;  // about
+  double remaining_s = 0;      // about
+  std::string preparing = {};  // SharedCell::doing(), between two cases
 };
 
 // Called on the thread that runs the matrix.
@@ -64,6 +67,7 @@ struct RunOptions {
   // Why a case would run something else than what the plan was made of; asked before each attempt.
   std::function<std::optional<std::string>(const Case&)> changed = [](const Case&) { return std::nullopt; };
   std::function<bool()> interrupted = [] { return false; };
+  SharedCell* shared = nullptr;  // in place of a cell for each case
 };
 
 // True when a case is not run again after these attempts.

@@ -33,8 +33,9 @@ struct WriteOptions {
 };
 
 struct DeleteOptions {
-  std::string uid = {};          // if set, another object of that name is a Conflict
-  std::string propagation = {};  // "Background", "Foreground" or "Orphan"; empty: the kind's default
+  std::string uid = {};             // if set, another object of that name is a Conflict
+  std::string propagation = {};     // "Background", "Foreground" or "Orphan"; empty: the kind's default
+  std::optional<int> grace_s = {};  // of a pod, in place of its own grace period
 };
 
 // Any thread. An error is kUnavailable when a later attempt may succeed, such as while a webhook starts, and kInput

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,8 @@
 #include "matrix/result.h"
 
 namespace chamber {
+
+class AssessCluster;  // harness/cli/matrix/assess_cluster.h
 
 struct MatrixJobOptions {
   std::string context;
@@ -42,8 +45,9 @@ struct MatrixOptions {
   std::vector<std::filesystem::path> in;  // merge: folders of shards
   MatrixJobOptions job = {};
   matrix::MeasureRequest measure = {};
-  bool plan_only = false;    // measure, assess
-  bool tries_fixes = false;  // assess
+  bool plan_only = false;                       // measure, assess
+  bool tries_fixes = false;                     // assess
+  std::shared_ptr<AssessCluster> cluster = {};  // assess on a platform file: every case runs in it
 };
 
 struct RanMatrix {
