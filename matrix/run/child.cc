@@ -41,8 +41,8 @@ void Child::wait(Duration longest) const {
   static_cast<void>(process_.wait(Deadline::in(longest)));
 }
 
-void Child::look() {
-  const MachineUse seen = use_of(process_.pid());
+void Child::look(const ProcessForest& processes) {
+  const MachineUse seen = processes.use_of(process_.pid());
   most_ = {std::max(most_.memory_mib, seen.memory_mib), std::max(most_.cpu_s, seen.cpu_s)};
 }
 

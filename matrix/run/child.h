@@ -29,7 +29,7 @@ class Child {
   // Until it ends, or for so long.
   void wait(Duration longest) const;
   // Notes what it takes of the machine.
-  void look();
+  void look(const ProcessForest& processes);
   // SIGINT, which lets it clean up; a minute later SIGKILL, by whoever goes on calling this.
   void end(bool over_limit = false);
 

@@ -30,31 +30,29 @@ double memory_files_mib(pid_t process) {
   return static_cast<double>(facts.f_blocks - facts.f_bfree) * static_cast<double>(facts.f_bsize) / kMib;
 }
 
-std::map<pid_t, ProcessStat> all_processes() {
-  std::map<pid_t, ProcessStat> all;
-  for (const pid_t pid : seen_processes()) {
-    if (const ProcessStat stat = process_stat(pid); stat.state != '\0') all[pid] = stat;
-  }
-  return all;
-}
-
 }  // namespace
 
-MachineUse use_of(pid_t root) {
-  const std::map<pid_t, ProcessStat> all = all_processes();
-  std::multimap<pid_t, pid_t> children;
-  for (const auto& [pid, stat] : all) children.emplace(stat.parent, pid);
+ProcessForest::ProcessForest() {
+  for (const pid_t pid : seen_processes()) {
+    const ProcessStat stat = process_stat(pid);
+    if (stat.state == '\0') continue;
+    all_[pid] = stat;
+    children_.emplace(stat.parent, pid);
+  }
+}
+
+MachineUse ProcessForest::use_of(pid_t root) const {
   MachineUse use;
   double files = 0;
   std::vector<pid_t> open;
-  if (all.contains(root)) open.push_back(root);
+  if (all_.contains(root)) open.push_back(root);
   while (!open.empty()) {
     const pid_t pid = open.back();
     open.pop_back();
-    use.cpu_s += static_cast<double>(all.at(pid).cpu_ticks) / static_cast<double>(sysconf(_SC_CLK_TCK));
+    use.cpu_s += static_cast<double>(all_.at(pid).cpu_ticks) / static_cast<double>(sysconf(_SC_CLK_TCK));
     use.memory_mib += private_mib(pid);
     files = std::max(files, memory_files_mib(pid));  // one root, seen by all of a cell
-    const auto [first, last] = children.equal_range(pid);
+    const auto [first, last] = children_.equal_range(pid);
     for (auto child = first; child != last; ++child) open.push_back(child->second);
   }
   use.memory_mib += files;

@@ -3,6 +3,10 @@
 
 #include <sys/types.h>
 
+#include <map>
+
+#include "harness/base/proc.h"
+
 namespace chamber::matrix {
 
 struct MachineUse {
@@ -10,8 +14,18 @@ struct MachineUse {
   double cpu_s = 0;       // used so far by what lives, and by what it has waited for
 };
 
-// Zero when the process has gone.
-[[nodiscard]] MachineUse use_of(pid_t root);
+// All processes at one moment. Reading them is expensive, so one reading serves all children.
+class ProcessForest {
+ public:
+  ProcessForest();
+
+  // Zero when the process has gone.
+  [[nodiscard]] MachineUse use_of(pid_t root) const;
+
+ private:
+  std::map<pid_t, ProcessStat> all_;
+  std::multimap<pid_t, pid_t> children_;
+};
 
 // What this machine has to offer to this process, within its CPU affinity and the limits of its cgroups.
 struct Machine {

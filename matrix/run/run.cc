@@ -2,15 +2,18 @@
 
 #include <algorithm>
 #include <fstream>
+#include <limits>
 #include <memory>
 #include <span>
 
 #include "fixtures/platform/files/broken_files.h"
 #include "harness/base/clock.h"
 #include "harness/base/eventually.h"
+#include "harness/load/starvation_watch.h"
 #include "harness/process/error_json.h"
 #include "harness/process/run_folder.h"
 #include "matrix/run/child.h"
+#include "matrix/run/cpu_room.h"
 #include "matrix/run/journal.h"
 #include "matrix/run/outcome.h"
 #include "matrix/run/scheduler.h"
@@ -48,7 +51,12 @@ struct Lane {
 class Runner {
  public:
   Runner(const Plan& plan, const RunOptions& options, Watcher& watcher)
-      : plan_(plan), options_(options), watcher_(watcher), scheduler_(options.machine, options.jobs) {}
+      : plan_(plan),
+        options_(options),
+        watcher_(watcher),
+        staggers_(options.staggers && options.jobs == 0),
+        room_(options.machine.cpus),
+        scheduler_(options.machine, staggers_ ? std::numeric_limits<int>::max() : options.jobs) {}
 
   Result<MatrixResult> run() {
     const JournalHead head{plan_.matrix, plan_.digest(), options_.shard, options_.of};
@@ -157,10 +165,21 @@ class Runner {
     return {};
   }
 
+  // A run begins its history when its servers are up.
+  [[nodiscard]] bool has_cpu() const {
+    if (!staggers_ || lanes_.empty()) return true;
+    const auto is_starting = [](const Lane& lane) {
+      std::error_code not_yet;
+      return !lane.running || !fs::exists(lane.running->folder / "history.bin", not_yet);
+    };
+    return room_.has_room(now(), static_cast<int>(std::ranges::count_if(lanes_, is_starting)));
+  }
+
   void open_lanes() {
-    while (more_to_start()) {
+    while (more_to_start() && has_cpu()) {
       std::optional<Job> job = scheduler_.next();
       if (!job) return;
+      room_.started(now());
       lanes_.push_back({.job = *std::move(job)});
     }
   }
@@ -257,9 +276,16 @@ class Runner {
       first.host->wait(kTurn);
     }
     if (now() < last_look_ + kLook) return;
+    const ProcessForest processes;
     for (Lane& lane : lanes_) {
-      if (lane.running) lane.running->child.look();
+      if (!lane.running) continue;
+      Child& child = lane.running->child;
+      const double before_s = child.most().cpu_s;
+      child.look(processes);
+      cpu_s_ += child.most().cpu_s - before_s;
     }
+    const auto idle_s = load::machine_time().transform([](const load::MachineTime& all) { return seconds(all.idle); });
+    room_.note({now(), cpu_s_, idle_s});
     look();
   }
 
@@ -422,6 +448,9 @@ class Runner {
   const Plan& plan_;
   const RunOptions& options_;
   Watcher& watcher_;
+  bool staggers_;
+  CpuRoom room_;
+  double cpu_s_ = 0;  // that the cases have used
   Scheduler scheduler_;
   std::unique_ptr<Journal> journal_;
   std::vector<std::size_t> mine_;

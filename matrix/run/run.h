@@ -67,6 +67,8 @@ struct RunOptions {
   // Why a case would run something else than what the plan was made of; asked before each attempt.
   std::function<std::optional<std::string>(const Case&)> changed = [](const Case&) { return std::nullopt; };
   std::function<bool()> interrupted = [] { return false; };
+  // Without `jobs`, the CPU time that is measured to be free decides when a case starts, and not its estimate.
+  bool staggers = false;
   SharedCell* shared = nullptr;  // in place of a cell for each case
 };
 
