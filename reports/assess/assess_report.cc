@@ -19,21 +19,15 @@ namespace {
 
 // "own/patroni.yml:9:5 has ttl: 60s." Empty if no setting is known to be behind the finding.
 std::string cause_of_finding(const AssessFinding& finding, const Assessment& all) {
-  const auto fix = std::ranges::find_if(all.fixes, [&](const matrix::CandidateFix& one) {
-    return is_for(one, finding) && (finding.setting.empty() || one.setting() == finding.setting);
-  });
-  const bool is_guess = finding.setting.empty() && finding.kind != AssessFinding::Kind::kStall;
-  if (finding.setting.empty() && (is_guess || fix == all.fixes.end())) return "";
-  const std::string setting = finding.setting.empty() ? fix->setting() : finding.setting;
+  if (finding.setting.empty()) return "";
+  const std::string& setting = finding.setting;
   const auto& settings = std::ranges::find(all.outcomes, finding.failure, &FailureOutcome::failure)->settings;
   const std::string value = finding.value.empty() && settings.contains(setting) ? settings.at(setting) : finding.value;
   const std::string text =
       fmt::format("It depends on {}{}", setting.starts_with("stack.") ? setting.substr(6) : setting,
                   value.empty() ? "" : ", which is " + value);
   if (all.places.contains(setting)) return fmt::format("{} ({}).", text, all.places.at(setting));
-  if (fix == all.fixes.end() || !all.files.contains(fix->file)) return text + ".";
-  return fmt::format("{}: {} has no {}.", text, all.files.at(fix->file),
-                     fix->write.substr(1, fix->write.find_first_of(": ") - 1));
+  return text + ".";
 }
 
 void add_findings(Document& document, const Assessment& all, bool is_brief) {

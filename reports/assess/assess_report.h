@@ -13,7 +13,7 @@ struct Assessment {
   WhatWasTested tested;
   matrix::MatrixResult result;  // it alone has the verdict
   std::vector<std::string> not_tested = {};
-  std::vector<matrix::CandidateFix> fixes = {};  // that could be tried
+  std::vector<FixProposal> fixes = {};  // that apply to the findings
   std::optional<std::vector<FixTrial>> trials = {};
   std::map<std::string, std::string> places = {};  // of the settings: see places_of_settings()
   std::map<std::string, std::string> files = {};   // the team's, by kind

@@ -94,7 +94,7 @@ class Assessor {
       if (std::ranges::all_of(ran.result.cases, has_it)) all.not_tested.push_back(line);
     }
     if (ran.result.of > 1) all.not_tested.push_back(fmt::format("the failures outside shard {}", options_.shard));
-    if (!names_platform(request_.on)) all.fixes = CHAMBER_TRY(matrix::candidate_fixes());
+    all.fixes = CHAMBER_TRY(fixes_that_apply(all, request_));
     all.places = CHAMBER_TRY(matrix::places_of_settings(request_));
     for (const auto& [kind, files] : request_.environment.files) {
       const std::string& file = all.files[kind] = *files.front();

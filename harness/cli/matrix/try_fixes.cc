@@ -1,64 +1,91 @@
 #include "harness/cli/matrix/try_fixes.h"
 
+#include <ranges>
+
+#include "harness/cell/substrates.h"
+#include "harness/session/client/cell_client.h"
+#include "matrix/assess/fixes.h"
+#include "reports/assess/fix_report.h"
+#include "reports/format/figures.h"
+
 namespace chamber {
 namespace {
 
-struct LocalTrials : AssessedWith {
-  // `times` runs of one failure, in a directory of their own.
-  Result<std::vector<FailureOutcome>> run_failure(const std::string& failure, const std::vector<std::string>& overrides,
-                                                  int times, const std::filesystem::path& out) {
-    if (failure.empty() || interrupted()) return std::vector<FailureOutcome>();
-    matrix::AssessRequest asked = request;
-    asked.failures = {failure};
-    asked.overrides = overrides;
-    matrix::Plan plan = CHAMBER_TRY(plan_of(asked));
-    matrix::repeat(plan, times);
-    MatrixOptions own = options;
-    own.out = out;
-    own.shard = "1/1";
-    own.resume = options.resume && std::filesystem::exists(out);
-    return outcomes_of(CHAMBER_TRY(run_planned(plan, own)).result, out);
-  }
-
-  Result<void> try_fixes(Assessment& all) {
-    constexpr int kRuns = 3;
-    constexpr std::size_t kMostTrials = 3;
-    std::map<std::string, std::vector<FailureOutcome>> baselines;
-    std::set<const matrix::CandidateFix*> tried;
-    all.trials.emplace();
-    for (const AssessFinding& finding : ranked_findings(all.outcomes)) {
-      const FailureOutcome& first = *std::ranges::find(all.outcomes, finding.failure, &FailureOutcome::failure);
-      for (const matrix::CandidateFix& fix : all.fixes) {
-        const auto is_set = [&](const auto& setting) {
-          return setting.first + "=" + setting.second == fix.set.front();
-        };
-        if (!is_for(fix, finding) || std::ranges::any_of(first.settings, is_set) || all.trials->size() == kMostTrials ||
-            !tried.insert(&fix).second)
-          continue;
-        if (!this->options.common.json) fmt::print(stderr, "trying {} for {}\n", fix.write, finding.failure);
-        std::vector<FailureOutcome>& before = baselines[finding.failure];
-        if (before.empty()) {
-          before = CHAMBER_TRY(run_failure(finding.failure, {}, kRuns - 1, folder / "fixes" / finding.failure));
-          before.insert(before.begin(), first);
-        }
-        const std::string out = folder / "fixes" / fmt::format("{}-{}", finding.failure, all.trials->size() + 1);
-        FixTrial trial{fix, finding, before, CHAMBER_TRY(run_failure(finding.failure, fix.set, kRuns, out)),
-                       CHAMBER_TRY(run_failure(fix.stall, fix.set, 1, out + "-stall"))};
-        if (interrupted()) return {};
-        all.trials->push_back(std::move(trial));
-      }
+// The runs of one round are the cases of one matrix, so that they run side by side.
+Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>& runs, const Assessment& all,
+                                                    const AssessedWith& with, const std::string& name) {
+  if (interrupted()) return std::vector<FailureOutcome>();
+  matrix::AssessRequest request = with.request;
+  request.failures =
+      runs | std::views::transform(&TrialRun::failure) | std::ranges::to<std::set>() | std::ranges::to<std::vector>();
+  matrix::Plan plan = CHAMBER_TRY(with.plan_of(request));
+  std::vector<std::string> ids(runs.size());
+  for (const matrix::Case& usual : std::exchange(plan.cases, {})) {
+    for (const auto& [run, id] : std::views::zip(runs, ids)) {
+      if (usual.values.back() != std::string(matrix::kAssessFamily) + run.failure) continue;
+      matrix::Case& test = plan.cases.emplace_back(usual);
+      id = test.id += fmt::format("{}.{}", run.fix ? fmt::format(".fix-{}", *run.fix + 1) : "", run.number);
+      test.shares.reset();
+      test.arguments.insert(test.arguments.end(), {"--set", "shift=" + run.shift()});
+      if (!run.fix) continue;
+      constexpr double kLongestRollOutS = 600;
+      test.limit_s += kLongestRollOutS;
+      for (const std::string& one : all.fixes.at(*run.fix).overrides)
+        test.arguments.insert(test.arguments.end(), {"--set", one});
     }
-    return {};
   }
-};
+  MatrixOptions options = with.options;
+  options.out = with.folder / name;
+  options.shard = "1/1";
+  options.fail_fast = false;
+  options.resume = options.resume && std::filesystem::exists(options.out);
+  // A later comparison would take a run with a fix for one of the team's own configuration.
+  options.common.results = "none";
+  const RanMatrix ran = CHAMBER_TRY(run_planned(plan, options));
+  std::vector<FailureOutcome> outcomes;
+  if (ran.result.interrupted) return outcomes;
+  matrix::MatrixResult one = ran.result;
+  for (const auto& [run, id] : std::views::zip(runs, ids)) {
+    const auto test = std::ranges::find(ran.result.cases, id, &matrix::CaseResult::id);
+    if (test == ran.result.cases.end()) return fail(ErrorKind::kHarness, "the trial has no run of {}", run.failure);
+    one.cases = {*test};
+    FailureOutcome& outcome = outcomes.emplace_back(outcomes_of(one, ran.folder).at(0));
+    if (!outcome.link.empty()) outcome.link.insert(0, name + "/");
+  }
+  return outcomes;
+}
 
 }  // namespace
 
+Result<std::vector<FixProposal>> fixes_that_apply(const Assessment& all, const matrix::AssessRequest& request) {
+  std::vector<FixProposal> proposals;
+  if (names_platform(request.on)) return proposals;
+  for (const matrix::CandidateFix& fix : CHAMBER_TRY(matrix::candidate_fixes())) {
+    for (const AssessFinding& finding : ranked_findings(all.outcomes)) {
+      if (fix.finding != finding.kind_name() || !std::ranges::contains(fix.failures, finding.failure)) continue;
+      proposals.push_back({.title = fix.write,
+                           .failure = finding.failure,
+                           .failures = {finding.failure},
+                           .set = fix.set,
+                           .overrides = fix.set});
+      break;
+    }
+  }
+  return proposals;
+}
+
 Result<void> try_fixes(Assessment& all, const AssessedWith& with) {
-  CHAMBER_CHECK(LocalTrials{with}.try_fixes(all));
-  if (interrupted()) all.not_tested.emplace_back("the rest of the fixes, because the trial was interrupted");
-  if (interrupted() && all.trials && all.trials->empty()) all.trials.reset();
-  return {};
+  int round = 0;
+  return try_proposals(all, with.folder, [&](const std::vector<TrialRun>& runs) {
+    ++round;
+    if (!with.options.common.json) {
+      for (const auto& [index, fix] : std::views::enumerate(all.fixes)) {
+        if (round == 1) fmt::print(stderr, "fix {}: {}, for {}\n", index + 1, fix.title, fix.failure);
+      }
+      fmt::print(stderr, "round {} of the trials has {}\n", round, plural(runs.size(), "run"));
+    }
+    return run_trial_round(runs, all, with, fmt::format("fixes/round-{}", round));
+  });
 }
 
 }  // namespace chamber

@@ -17,6 +17,10 @@ struct AssessedWith {
   std::filesystem::path folder;
 };
 
+// The candidates that may cure a finding of `all`, and that its files do not have yet.
+[[nodiscard]] Result<std::vector<FixProposal>> fixes_that_apply(const Assessment& all,
+                                                                const matrix::AssessRequest& request);
+
 // It fills `all.trials`.
 Result<void> try_fixes(Assessment& all, const AssessedWith& with);
 
