@@ -78,7 +78,7 @@ void add_outage_spans(const History& history, const std::filesystem::path& folde
       span.at_least_because =
           language::ended_by_undo(report.lost_leaders, report.plan.failover_rules, workload.name, outage);
       if (span.at_least_because.empty()) span.at_least_because = shortening_help(history, workload.name, outage);
-      span.parts = splitter->split(workload.name, span.start_s, span.end_s);
+      span.parts = splitter->split(workload.name, span.start_s, span.end_s, span.complete_s);
     }
   }
 }

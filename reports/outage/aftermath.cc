@@ -1,5 +1,7 @@
 #include "reports/outage/aftermath.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 
@@ -124,6 +126,30 @@ std::vector<OutageExplanation> explain_aftermath(const RunEvidence& run, const H
   }
   found.push_back(std::move(client));
   return found;
+}
+
+std::optional<OutageExplanation> explain_stale_endpoint(const RunEvidence& run, const LoadOutage& outage,
+                                                        const std::string& component, const RoleTerm& term) {
+  const auto warning = run.stale_endpoints.find(component);
+  if (warning == run.stale_endpoints.end() || !outage.complete_s || !term.takeover) return std::nullopt;
+  const Milestone& ready = *term.takeover;
+  // The new holder must have served some connections from the start.
+  if (ready.at_s <= outage.start_s || *outage.complete_s > ready.at_s - outage.start_s + kRoleLagS) return std::nullopt;
+  const auto death = std::ranges::find_if(run.faults, [&](const RunEvidence::Fault& fault) {
+    return fault.takes_away && fault.targets(term.holder) && fault.overlaps(ready.at_s, ready.at_s);
+  });
+  if (death == run.faults.end() || has_other_fault(run, term, ready.at_s, std::min(outage.end_s, death->undo_s)))
+    return std::nullopt;
+  // The old holder removes its label when it runs again.
+  const Milestone until =
+      outage.end_s <= death->end_s ? Milestone{outage.end_s, "", "the end of the outage"} : fault_undone(*death);
+  if (until.at_s <= ready.at_s + kRoleLagS) return std::nullopt;
+  OutageExplanation stale(OutageExplanation::Rank::kRest, OutagePhase::kRouting, ready, until);
+  const Weakness weakness = warning->second.weakness.value_or(Weakness());
+  stale.part.setting = weakness.field;
+  stale.part.cause = fmt::format("Some new connections failed after the takeover, because {}.", weakness.cause);
+  stale.part.next = weakness.edit.advice;
+  return stale;
 }
 
 }  // namespace chamber

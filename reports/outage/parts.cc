@@ -145,6 +145,8 @@ struct OutageSplitter::Run {
           const double next_s = all[i + 1].takeover ? all[i + 1].takeover->at_s : kNeverS;
           std::ranges::move(explain_aftermath(evidence, history, outage, steps, all[i], next_s),
                             std::back_inserter(afterwards));
+          if (auto stale = explain_stale_endpoint(evidence, outage, component, all[i]))
+            afterwards.push_back(*std::move(stale));
         }
       }
     }
@@ -174,12 +176,13 @@ OutageSplitter::OutageSplitter(const std::filesystem::path& folder, const Histor
   }
 }
 
-std::vector<OutagePart> OutageSplitter::split(const std::string& workload, double start_s, double end_s) const {
+std::vector<OutagePart> OutageSplitter::split(const std::string& workload, double start_s, double end_s,
+                                              std::optional<double> complete_s) const {
   if (!run_) return {{OutagePhase::kUnattributed, start_s, end_s, fmt::format("without evidence ({})", problem_)}};
   const RunEvidence& run = run_->evidence;
   for (const language::LoadEntry& load : run.plan.load) {
     if (*load.name() != workload) continue;
-    const LoadOutage outage{load, run.components_of(load), start_s, end_s};
+    const LoadOutage outage{load, run.components_of(load), start_s, end_s, complete_s};
     const std::vector<OutageExplanation> explanations = run_->explain(history_, outage);
     std::vector<OutagePart> parts;
     for (const OutagePiece& piece : joined_pieces(pieces_of_outage(run, outage, explanations)))

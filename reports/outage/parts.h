@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,8 +19,9 @@ class OutageSplitter {
   // The history must outlive this. If the run directory cannot be read, every outage is unattributed and says why.
   OutageSplitter(const std::filesystem::path& folder, const History& history);
 
-  // In order and without gaps, so the parts add up to the outage.
-  [[nodiscard]] std::vector<OutagePart> split(const std::string& workload, double start_s, double end_s) const;
+  // In order and without gaps, so the parts add up to the outage. `complete_s` is as in OutageSpan.
+  [[nodiscard]] std::vector<OutagePart> split(const std::string& workload, double start_s, double end_s,
+                                              std::optional<double> complete_s = {}) const;
 
  private:
   struct Run;

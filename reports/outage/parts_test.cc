@@ -80,6 +80,20 @@ TEST_F(OutagePartsTest, NodesThatStayedSealedAreNamedUntilOneIsUnsealed) {
   EXPECT_THAT(split("vault.register", 10, 42), Not(HasSubstr("sealed"))) << "two of three are enough";
 }
 
+TEST_F(OutagePartsTest, AStaleEndpointNeedsItsWarningAndAPartialOutage) {
+  fault("kill vault-0", 4, 50);
+  elect(12, 13);
+  record_.platform.emplace();
+  EXPECT_THAT(split("vault.register", 4, 50, 9.5), testing::EndsWith("unattributed 37"));
+  const Weakness stale{.evidence = Weakness::Evidence::kStaleEndpoint, .cause = "it stays", .edit = {.advice = "Set."}};
+  record_.platform.emplace().remarks = {{"stale", "Service vault/vault-active", "vault downtime", "", stale}};
+  EXPECT_THAT(split("vault.register", 4, 50, 9.5), testing::EndsWith("routing 37"));
+  EXPECT_THAT(advice_.cause, testing::EndsWith("because it stays."));
+  EXPECT_EQ(advice_.next, "Set.");
+  EXPECT_THAT(split("vault.register", 4, 50), testing::EndsWith("unattributed 37")) << "no connection was served";
+  EXPECT_THAT(split("vault.register", 4, 50, 30), testing::EndsWith("unattributed 37")) << "the new leader served none";
+}
+
 TEST_F(OutagePartsTest, QuotesTheWholeLineThatMarksAStepUnlessItsLogHasASecret) {
   fault("kill postgres-0", 4, 30);
   promote(12, "postgres-1");

@@ -10,6 +10,7 @@
 #include "chaos/faults/api_faults.h"
 #include "fixtures/registry/services.h"
 #include "harness/base/text.h"
+#include "harness/cell/found.h"
 #include "harness/cell/target_list.h"
 #include "harness/check/windows.h"
 #include "harness/history/events.h"
@@ -185,6 +186,10 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
   const RunRecord record = CHAMBER_TRY(run_record_from_json(saved));
   add_roles_and_faults(history, run);
   run.is_built_in = !record.platform && record.substrate != "attached";
+  for (const RunRecord::Platform::Fact& warning : record.platform.value_or(RunRecord::Platform()).remarks) {
+    if (warning.weakness && warning.weakness->evidence == Weakness::Evidence::kStaleEndpoint)
+      run.stale_endpoints.emplace(Affected::read(warning.affects).component, warning);
+  }
   const std::map<std::string, double> budgets_s = saved_budget_values(folder);
   for (const language::ResolvedComponent& component : run.plan.stack.components) {
     const auto engine = std::ranges::find(record.engines, component.name, &RunRecord::Engine::component);

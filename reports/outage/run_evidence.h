@@ -9,6 +9,7 @@
 
 #include "fixtures/platform/failover_steps.h"
 #include "harness/history/history.h"
+#include "harness/result/run_record.h"
 #include "reports/outage/api_symptoms.h"
 #include "reports/outage/step_setting.h"
 #include "reports/run/server_logs.h"
@@ -59,6 +60,7 @@ struct RunEvidence {
   std::map<std::string, std::vector<RoleChange>> roles;         // each by time
   std::vector<LogLine> lines;                                   // those that may mark a step, by time
   std::map<std::string, std::vector<double>> seen_sealed;       // by node: when it said so, in order
+  std::map<std::string, RunRecord::Platform::Fact> stale_endpoints;  // by component: the warning about its Service
 
   // The load's own component, then those that its requests depend on, the nearest first.
   [[nodiscard]] std::vector<std::string> components_of(const language::LoadEntry& load) const;

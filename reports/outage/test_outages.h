@@ -94,10 +94,10 @@ checks: [{outage: rows, at_most: 1s}]
     plan(all);
     return fmt::format("{}", fmt::join(advice_.overrides, " "));
   }
-  std::string split(const char* workload, double start_s, double end_s) {
+  std::string split(const char* workload, double start_s, double end_s, std::optional<double> complete_s = {}) {
     std::ofstream(folder_ / "run.json") << to_json(record_);
     history_.sort();
-    parts_ = OutageSplitter(folder_ / "", history_).split(workload, start_s, end_s);
+    parts_ = OutageSplitter(folder_ / "", history_).split(workload, start_s, end_s, complete_s);
     OutageSpan outage;
     outage.parts = parts_;
     advice_ = outage_advice(outage);
