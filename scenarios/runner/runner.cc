@@ -207,9 +207,9 @@ class Run {
     note_pod_names();
     RoleWatch roles(request_.platform, *recorder_, plan_);
     DiskWatch disks(request_.platform.substrate(), *recorder_, plan_);
-    AlertWatch alerts(request_.platform, *recorder_);
     const auto observers = CHAMBER_TRY(start_observers());
-    const FaultSchedule* schedule = nullptr;  // set before the load runs
+    AlertWatch alerts(request_.platform, *recorder_);  // an observer waits for earlier alerts to clear
+    const FaultSchedule* schedule = nullptr;           // set before the load runs
     for (Part& part : parts_) {
       load::LoadOptions options = options_of(*part.entry, plan_);
       options.extension = [&schedule] { return schedule->load_extension(); };
