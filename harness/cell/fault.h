@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/base/result.h"
+#include "harness/history/event.h"
 
 namespace chamber {
 
@@ -43,6 +44,8 @@ class Fault {
   [[nodiscard]] virtual std::vector<std::string> restarted() const { return {}; }
   // Asked once, after undo().
   [[nodiscard]] virtual std::vector<CheckedGuarantee> findings() const { return {}; }
+  // Its measurements that no check judges, for the history. Asked once, after undo().
+  [[nodiscard]] virtual std::vector<Event> figures() const { return {}; }
 };
 
 }  // namespace chamber

@@ -31,6 +31,7 @@ class TermExplainer {
     if (!steps_.logged_by_holder && faults_.empty()) return {};
     add_shutdown();
     add_crash();
+    add_start_timeout();
     add_maintenance();
     if (term_.takeover && !returns()) add_detection();
     add_lease();
@@ -153,6 +154,20 @@ class TermExplainer {
       if (fault->kind != "crash" || !noticed || setting.is_exceeded(step, noticed->at_s - fault->start_s)) continue;
       OutageExplanation& made = add(Rank::kDetection, OutagePhase::kDetection, fault_began(*fault), *noticed);
       if (setting.fits(step, made.part.length_s()) && !follows_other_fault(*noticed, *fault)) made.blame(setting);
+    }
+  }
+
+  // The holder's server hung in its start, and kept the role until its manager gave up or the fault ended.
+  void add_start_timeout() {
+    for (const Fault* fault : faults_) {
+      if (!fault->takes_away || !fault->effects.freezes) continue;
+      const std::vector<Milestone> waits = logged_milestones(run_, steps_.start_awaited.logs, term_.holder,
+                                                             fault->start_s, std::min(fault->undo_s, until_s_));
+      if (waits.empty()) continue;
+      const bool gave_up = fault->undo_s > until_s_ || first(steps_.stopping, term_.holder, fault->start_s);
+      add(Rank::kTimer, gave_up ? OutagePhase::kDetection : OutagePhase::kFault, fault_began(*fault),
+          gave_up ? waits.back() : fault_undone(*fault))
+          .blame(run_.settings.at(steps_.start_awaited.setting));
     }
   }
 

@@ -242,6 +242,7 @@ Result<void> FaultInjection::run(const std::vector<std::string>& nodes, Random& 
   const std::string problem = record({now(), end});
   context_.show(subject_, false);
   found(fault.findings());
+  for (const Event& figure : fault.figures()) context_.recorder.record(figure);
   if (!goes_on) return std::unexpected(undone.error().context("undoing " + subject_));
   if (!problem.empty()) tell(problem);
   return {};
