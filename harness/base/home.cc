@@ -59,7 +59,8 @@ fs::path home_folder() {
 }
 
 fs::path project_folder() {
-  if (fs::path project = chosen("CHAMBER_PROJECT"); !project.empty()) return fs::absolute(project);
+  if (const fs::path project = chosen("CHAMBER_PROJECT"); !project.empty())
+    return project == "none" ? fs::path() : fs::absolute(project);
   const Found found = nearest_project();
   return found.ours ? found.folder : fs::path();
 }

@@ -306,6 +306,13 @@ void add_init_command(CLI::App& app, Arguments& a) {
       ->type_name("NAME")
       ->excludes(from)
       ->excludes(cluster);
+  init->add_option("file", a.init.files, "Write an environment with these configuration files, or directories of them")
+      ->type_name("FILE")
+      ->excludes(from)
+      ->excludes(cluster);
+  init->add_option("--name", a.init.name,
+                   "The name of the environment (default: live) or platform file (default: platform)")
+      ->type_name("NAME");
 }
 
 void add_run_command(CLI::App& app, Arguments& a) {

@@ -229,7 +229,7 @@ Result<int> get_and_print(const servers::Catalogue& catalogue, const WantedServe
   }
   const auto got = CHAMBER_TRY(std::move(outcome));
   const servers::Server& server = got.server;
-  fmt::print("{:18} {:14} {}\n", server.name, server.version, server.source);
+  fmt::print(options.is_aside ? stderr : stdout, "{:18} {:14} {}\n", server.name, server.version, server.source);
   const servers::Entry entry = CHAMBER_TRY(catalogue.find(got.instead_of.empty() ? wanted.name : server.name));
   if (options.quick && !server.folder.empty() && !entry.instead_of_compiling.ways.empty() &&
       entry.pins_newer_than(server.version)) {

@@ -106,6 +106,7 @@ struct ServersGetOptions {
   std::string matrix = {};              // also what the cases of this matrix need
   bool dry_run = false;                 // only print the names
   bool quick = false;                   // see servers::ObtainOptions
+  bool is_aside = false;                // of another command, which needs standard output for itself
 };
 int servers_get_command(const ServersGetOptions& options);
 
@@ -127,7 +128,9 @@ struct InitOptions {
   std::string service = {};           // the name of a service to begin
   std::string from_cluster = {};      // the kubectl context of a cluster to copy
   std::vector<std::string> namespaces = {};
-  bool force = false;  // refresh an existing copy
+  bool force = false;                             // refresh an existing copy
+  std::vector<std::filesystem::path> files = {};  // of servers, for an environment
+  std::string name = {};                          // of that environment, or of the platform file
 };
 // Begins a team's own folder, .chamber, in the current one.
 int init_command(const InitOptions& options);

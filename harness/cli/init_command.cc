@@ -1,7 +1,6 @@
 // `chamber init`: a team's own folder, begun with the files of ci/init.
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 #include <regex>
 
 #include "fixtures/kubernetes/api/kubectl.h"
@@ -11,8 +10,10 @@
 #include "fixtures/registry/registry.h"
 #include "fixtures/service/file/validate.h"
 #include "harness/base/home.h"
+#include "harness/base/whole_file.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/new_command.h"
+#include "harness/cli/project_entries.h"
 #include "harness/cli/workflow/github_workflow.h"
 #include "harness/document/parse.h"
 #include "harness/document/yaml_name.h"
@@ -24,8 +25,6 @@ namespace chamber {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr Duration kSurveyProgressEvery = std::chrono::seconds(2);
 
 void say(const std::string& text) {
   std::fputs(text.c_str(), stdout);
@@ -73,40 +72,15 @@ Result<void> copy_new(const fs::path& from, const fs::path& to, const fs::path& 
   return write_new(to, text);
 }
 
-// $CHAMBER_PROJECT, else .chamber in the current folder, even where one above it has one: as with `git init`.
-Result<fs::path> folder_to_begin() {
-  const char* const named = std::getenv("CHAMBER_PROJECT");
-  if (named != nullptr && *named != '\0') return project_folder();
-  fs::path folder = fs::current_path() / ".chamber";
-  if (foreign_project() == folder) CHAMBER_CHECK(language::own_project());
-  return folder;
-}
-
-// Reports a step every few seconds, and ends the work when it is interrupted.
-std::function<Result<void>(const std::string&)> progress_of_init() {
-  return [quiet = Deadline::in(kSurveyProgressEvery)](const std::string& step) mutable -> Result<void> {
-    if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-    if (!quiet.expired()) return {};
-    std::fputs((step + "\n").c_str(), stderr);
-    quiet = Deadline::in(kSurveyProgressEvery);
-    return {};
-  };
-}
-
 // An existing platform file is replaced only if it is still the template.
-Result<void> write_platform(const std::string& text, const fs::path& ready, const fs::path& folder) {
-  const fs::path file = document::with_any_yaml_ending(folder / "platform.yaml");
-  const auto body_of = [](const fs::path& path) {
-    const std::string whole = document::read_text(path).value_or("");
-    return whole.starts_with(kSchemaComment) ? whole.substr(whole.find('\n') + 1) : whole;
-  };
+Result<void> write_platform(const std::string& text, const InitOptions& options, const fs::path& folder) {
+  const std::string name = (options.name.empty() ? kFirstPlatform : options.name) + ".yaml";
+  const fs::path file = document::with_any_yaml_ending(folder / name);
   std::error_code error;
-  if (fs::exists(file, error) && body_of(file) != body_of(ready / "platform.yaml")) {
-    if (body_of(file) == text) {
-      say(fmt::format("\n{} exists and was not changed. A new one would be the same.\n", shown(file)));
-      return {};
-    }
-    say(fmt::format("\n{} exists and was not changed. A new one would be:\n\n{}", shown(file), text));
+  if (fs::exists(file, error)) CHAMBER_TRY(document::read_text(file));
+  if (const std::string own = own_text_of(folder, name); !own.empty()) {
+    say(fmt::format("\n{} exists and was not changed. A new one would be{}", shown(file),
+                    own == text ? " the same.\n" : ":\n\n" + text));
     return {};
   }
   fs::remove(file, error);
@@ -116,20 +90,30 @@ Result<void> write_platform(const std::string& text, const fs::path& ready, cons
   return {};
 }
 
-Result<void> init_platform(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
-  const auto tools = CHAMBER_TRY(RenderTools::open(servers::Surroundings::of_process()));
-  kubernetes::Renderer& renderer = tools->renderer();
-  if (!options.charts.empty())
-    renderer.settings.charts[kubernetes::RenderSettings::kAnyChart] = fs::absolute(options.charts);
-  const auto survey = kubernetes::survey_repository({options.from, folder, progress_of_init()},
-                                                    known_components().recognisers, renderer);
-  if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
-  if (!survey) return std::unexpected(survey.error());
-  say(survey->text());
-  return write_platform(kubernetes::rendering::platform_text(*survey, folder, options.charts), ready, folder);
+Result<void> init_platform(const InitOptions& options, const fs::path& folder) {
+  const kubernetes::Survey survey = CHAMBER_TRY(survey_platform(options.from, options.charts, folder));
+  say(survey.text());
+  return write_platform(kubernetes::rendering::platform_text(survey, folder, options.charts), options, folder);
 }
 
-Result<void> init_copy(const InitOptions& options, const fs::path& ready, const fs::path& folder) {
+Result<void> init_environment(const InitOptions& options, const fs::path& folder) {
+  const std::string name = options.name.empty() ? kFirstEnvironment : options.name;
+  const fs::path file = document::with_any_yaml_ending(folder / "matrix/environments.yaml");
+  std::string text = CHAMBER_TRY(environments_with(CHAMBER_TRY(matrix::recognise_files(options.files)), name, folder));
+  std::error_code error;
+  if (!fs::exists(file, error)) {
+    CHAMBER_CHECK(write_new(file, CHAMBER_TRY(schema_line(file, "environments.json", folder)) + text));
+  } else if (const std::string before = CHAMBER_TRY(document::read_text(file)); before != text) {
+    if (before.starts_with(kSchemaComment) && !text.starts_with(kSchemaComment))
+      text.insert(0, before, 0, before.find('\n') + 1);
+    const auto mode = static_cast<mode_t>(fs::status(file, error).permissions());
+    CHAMBER_CHECK(write_whole(kubernetes::rendering::resolved(file), text, {.mode = mode}));
+  }
+  say(fmt::format("{0} has the environment {1}.\nNext: chamber describe --environment {1}\n", shown(file), name));
+  return {};
+}
+
+Result<void> init_copy(const InitOptions& options, const fs::path& folder) {
   const fs::path directory = folder / kubernetes::kCopyDirectory;
   const bool has_copy = !CHAMBER_TRY(kubernetes::copied_files(directory)).empty();
   if (has_copy) CHAMBER_CHECK(kubernetes::make_copy_private(directory));
@@ -139,7 +123,7 @@ Result<void> init_copy(const InitOptions& options, const fs::path& ready, const 
     return fail(ErrorKind::kInput, "{} has a copy already; add --force to refresh it", shown(directory));
   const kubernetes::Kubectl kubectl = CHAMBER_TRY(kubernetes::Kubectl::find(options.from_cluster));
   const auto copy = kubernetes::copy_cluster(*kubectl.objects(), known_components().recognisers,
-                                             {options.namespaces, progress_of_init()});
+                                             {options.namespaces, progress_of_survey()});
   if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted");
   if (!copy) return std::unexpected(copy.error());
   say(copy->text());
@@ -152,7 +136,7 @@ Result<void> init_copy(const InitOptions& options, const fs::path& ready, const 
   const std::string charts =
       options.charts.empty() ? ""
                              : rendering::path_from(rendering::resolved(folder), rendering::resolved(options.charts));
-  return write_platform(kubernetes::platform_text_of(*copy, charts), ready, folder);
+  return write_platform(kubernetes::platform_text_of(*copy, charts), options, folder);
 }
 
 // `api` as in the template, unless an existing service file has only other workloads.
@@ -195,12 +179,18 @@ Result<void> init(const InitOptions& options) {
     return fail(ErrorKind::kInput, "--charts requires --from or --from-cluster");
   if (!options.charts.empty() && !fs::is_directory(options.charts))
     return fail(ErrorKind::kInput, "--charts: {} is not a directory", options.charts.string());
+  if (!options.name.empty() && !finds_platform && options.files.empty())
+    return fail(ErrorKind::kInput, "--name requires files, --from or --from-cluster");
+  if (!options.name.empty() && !std::regex_match(options.name, std::regex("[a-z][a-z0-9-]{0,61}[a-z0-9]")))
+    return fail(ErrorKind::kInput, "--name is '{}'; use lower-case letters, digits and dashes", options.name);
   const fs::path ready = home_folder() / "ci/init";
-  const fs::path folder = CHAMBER_TRY(folder_to_begin());
-  if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, ready, folder));
-  if (!options.from_cluster.empty()) CHAMBER_CHECK(init_copy(options, ready, folder));
+  const fs::path folder = project_to_begin();
+  if (foreign_project() == folder) CHAMBER_CHECK(language::own_project());
+  if (!options.files.empty()) CHAMBER_CHECK(init_environment(options, folder));
+  if (!options.from.empty()) CHAMBER_CHECK(init_platform(options, folder));
+  if (!options.from_cluster.empty()) CHAMBER_CHECK(init_copy(options, folder));
   if (!options.service.empty()) CHAMBER_CHECK(init_service(options.service, ready, folder));
-  if ((finds_platform || !options.service.empty()) && options.ci.empty()) return {};
+  if ((finds_platform || !options.files.empty() || !options.service.empty()) && options.ci.empty()) return {};
   for (const char* const file :
        {"scenarios/ours/our-vault-fails-over.yaml", "matrix/environments.yaml", "matrix/quick.yaml",
         "matrix/nightly.yaml", "matrix/release.yaml", "platform.yaml", "gate.yaml"}) {

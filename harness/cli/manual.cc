@@ -23,7 +23,7 @@ constexpr std::array kVariables{
     Term{"CHAMBER_CACHE", "Where servers are kept; otherwise $XDG_CACHE_HOME/chamber."},
     Term{"CHAMBER_PROJECT",
          "The directory with your own scenarios, matrices and servers. The default is the nearest .chamber from the "
-         "current directory upwards."},
+         "current directory upwards. With `none` there is no project."},
     Term{"CHAMBER_HOME",
          "The directory with the built-in scenarios and other data. By default it is found beside the program."},
     Term{"CHAMBER_VAULT, …", "The path of a server, like --server vault=PATH."},

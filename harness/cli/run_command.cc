@@ -1,5 +1,6 @@
 // `chamber run`: a scenario in a cell of its own, or in one that lives.
 #include <cstdio>
+#include <cstdlib>
 #include <nlohmann/json.hpp>
 
 #include "fixtures/substrates/kind/cluster/cluster.h"
@@ -94,8 +95,11 @@ std::string command_line(const RunOptions& options, const matrix::ChosenEnvironm
   std::string servers;
   for (const auto& [name, path] : options.common.servers)
     servers += " --server " + shell_word(name + "=" + path.string());
-  return fmt::format("chamber{} run {} --seed {}{}", servers, shell_word(options.scenario), *plan.seed,
-                     plan.is_broken ? " --broken" : "") +
+  // The shell in which it is typed may have a project, and so a default environment.
+  const char* const project = std::getenv("CHAMBER_PROJECT");
+  const bool ignores_project = project != nullptr && std::string_view(project) == "none" && environment.name.empty();
+  return fmt::format("chamber{} run {} --seed {}{}{}", servers, shell_word(options.scenario), *plan.seed,
+                     plan.is_broken ? " --broken" : "", ignores_project ? " --environment as-written" : "") +
          environment.arguments(plan.stack) + set_arguments(options.overrides) +
          (options.until.empty() ? "" : " --until " + options.until) +
          (options.on == kLocal ? "" : " --on " + shell_word(options.on));
