@@ -151,9 +151,10 @@ TEST_F(TeamEnvironment, AKeyThatChangesBehaviourIsNeverCalledReplaced) {
 }
 
 TEST_F(TeamEnvironment, AKeyThatIsNotInForceIsNotCalledAsWritten) {
-  for (const auto& [kind, text] : {std::pair("postgresql", "max_connections = 7"),
-                                   std::pair("patroni", "{scope: a, postgresql: {parameters: {wal_level: logical}}}"),
-                                   std::pair("patroni", "postgresql: {parameters: {ssl: off}}")}) {
+  for (const auto& [kind, text] :
+       {std::pair("postgresql", "max_connections = 7"),
+        std::pair("patroni", "{postgresql: {data_dir: /a/b, parameters: {wal_level: logical}}}"),
+        std::pair("patroni", "postgresql: {parameters: {ssl: off}}")}) {
     write_file(kind, text);
     EXPECT_THAT(listed(), ContainsRegex("\nreplaced +[a-z.]*(max_connections|wal_level|ssl) ")) << text;
   }
@@ -178,9 +179,9 @@ TEST_F(TeamEnvironment, TheFilesDecideHowManyNodesThereAre) {
 
 TEST_F(TeamEnvironment, EachNodeMayHaveItsOwnFileAndItsOwnEtcd) {
   for (const char* const name : {"a", "b"})
-    write(name,
-          fmt::format("{{scope: s, etcd3: {{host: '127.0.0.1:2379'}}, postgresql: {{connect_address: '{}:5432'}}}}",
-                      name));
+    write(name, fmt::format("{{scope: s, etcd3: {{host: '127.0.0.1:2379'}}, "
+                            "postgresql: {{data_dir: /a/b, connect_address: '{}:5432'}}}}",
+                            name));
   write(".chamber/matrix/environments.yaml",
         "default: live\nenvironments: {live: {about: Ours., files: {patroni: [a, b]}}}");
   EXPECT_THAT(listed(), HasSubstr("b; on one host with dcs-1"));
@@ -256,7 +257,8 @@ TEST_F(TeamEnvironment, NoSecretOrOtherHostOfAFileReachesAPlan) {
            {"vault", R"({"listener": [{"tcp": {"address": "0.0.0.0:1", "max_request_size": 77}}]})",
             "as written +listener.tcp.max_request_size"},
            {"patroni",
-            "name: hunter2\npostgresql: {authentication: {superuser: {password: hunter2}}, parameters: {work_mem: "
+            "name: hunter2\npostgresql: {data_dir: /a/b, "
+            "authentication: {superuser: {password: hunter2}}, parameters: {work_mem: "
             "7MB}}",
             "as written +postgresql.parameters.work_mem"},
            {"postgresql",
