@@ -8,6 +8,7 @@
 #include "harness/base/text.h"
 #include "harness/cell/substrates.h"
 #include "matrix/assess/assessment.h"
+#include "matrix/assess/clients_path.h"
 #include "scenarios/language/steps/step_list.h"
 #include "scenarios/language/times/shift.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -120,7 +121,10 @@ Result<StackSetup> Fitter::setup(const std::string& environment, const std::stri
 
 Result<Fitted> Fitter::fitted(const StackSetup& setup, const std::string& scenario) {
   const language::Scenario& written = *CHAMBER_TRY(read_once(scenario));
-  StackOverrides overrides = stack_overrides(written.stack, setup, for_merging_);
+  language::StackEntry stack = written.stack;
+  const std::vector<std::string> routed = route_through_pooler(scenario, written, setup, stack);
+  StackOverrides overrides = stack_overrides(stack, setup, for_merging_);
+  overrides.arguments.insert_range(overrides.arguments.begin(), routed);
   overrides.arguments.append_range(fit_to_nodes(scenario, written, overrides.stack));
   if (setup.hosts.empty() && setup.units.empty()) return with_overrides(std::move(overrides), scenario);
   language::PlanRequest request = CHAMBER_TRY(sources_.catalogue.request(scenario));

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../harness/schemas/scenario.json
+name: postgres-recovery-hangs
+about: The PostgreSQL primary crashes, and its recovery hangs for 60 s.
+stack: {postgres: 3}
+stretch: false
+load:
+  - {workload: postgres.append, rate: 20/s, keys: 10}
+steps:
+  - {do: postgres.hang-recovery, target: postgres.primary, for: 60s}
+checks:
+  - {no_lost_acks: postgres.append}
+  - {self_heals: postgres.append}
+fails_when:
+  about: Commits do not wait for the disk, so the crash takes the last of them.
+  set: [stack.postgres.synchronous_commit=off, 'load[0].rate=200/s', 'load[0].reads=10%', 'steps[0].for=5s']
+  checks: [no_lost_acks postgres.append]
