@@ -10,6 +10,7 @@
 #include <span>
 
 #include "fixtures/kubernetes/discovery/inspection.h"
+#include "harness/document/json_value.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
 #include "harness/session/client/cell_client.h"
@@ -76,7 +77,10 @@ Result<Prospects> prospects_on(const Target& target, TeamPlatform platform) {
 
 json clues_json(const std::vector<Clue>& clues) {
   json list = json::array();
-  for (const Clue& clue : clues) list.push_back({{"text", clue.fact}, {"seen_in", clue.seen_in}});
+  for (const Clue& clue : clues) {
+    list.push_back({{"text", clue.fact}, {"seen_in", clue.seen_in}});
+    if (clue.weakness) list.back()["weakness"] = json(document::write_json(weakness_shape(), *clue.weakness));
+  }
   return list;
 }
 
@@ -90,7 +94,8 @@ std::vector<Clue> found_in(const TeamPlatform& platform) {
 
 // Empty when chamber knows of no dependence.
 std::string without_api(const FoundComponent& component) {
-  if (component.is_controller) return "stops working, because it acts on Kubernetes objects; what it has created stays";
+  if (component.is_controller && !component.traits.contains(kubernetes::kWithoutApiTrait))
+    return "stops working, because it acts on Kubernetes objects; what it has created stays";
   return component.trait(kubernetes::kWithoutApiTrait);
 }
 

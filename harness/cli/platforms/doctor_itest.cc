@@ -54,7 +54,7 @@ TEST_P(PlatformCase, HasItsExpectedResult) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 44), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(All, PlatformCase, testing::Range(1, 46), testing::PrintToStringParamName());
 
 using BeforeACluster = RepositoryTest;
 

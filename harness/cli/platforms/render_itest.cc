@@ -336,6 +336,15 @@ TEST_F(Rendering, OfflineNoToolFetchesASchemaOrAPatch) {
   EXPECT_THAT(render(), HasSubstr("patch.yaml, and downloads are off"));
 }
 
+TEST_F(Rendering, ASchemaThatCannotBeFetchedSuggestsOffline) {
+  put("chart/Chart.yaml", "{apiVersion: v2, name: chart, version: 1.0.0}");
+  put("chart/values.schema.json", R"({"$ref": "none://schemas.example.test/values.json"})");
+  put(".chamber/platform.yaml", "source: [{helm: ../chart}]");
+  EXPECT_THAT(render(), HasSubstr("write `offline: true` in the platform file"));
+  put("chart/templates/all.yaml", R"({{ fail "another mistake" }})");
+  EXPECT_THAT(render(), testing::Not(HasSubstr("offline: true")));
+}
+
 TEST_F(Rendering, HelmfileReleasesFollowTheirNeeds) {
   put("helmfile.yaml.gotmpl", R"(environments: {prod: {}}
 ---

@@ -1,6 +1,7 @@
 # exit: 0
 # prints: replaced seal "transit"
 # prints: StatefulSet chamber-transit/chamber-transit: added
+# omits: transit stops working
 # can run: vault-leader-killed
 # can run: transit-provider-down
 # not run: rekey-under-load
