@@ -12,6 +12,7 @@
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/assess/finding_cause.h"
 #include "reports/format/figures.h"
 #include "reports/outage/parts.h"
 #include "reports/run/known_defects.h"
@@ -27,6 +28,21 @@ using FindingKind = AssessFinding::Kind;
 constexpr double kLeastOutageS = 3;
 constexpr double kLeastAlertedS = 15;
 
+// `length` is that of the whole outage, as a text.
+std::string what_clients_saw(const OutageSpan& outage, const std::string& length) {
+  if (outage.only_slow) return "Requests were slow for " + length;
+  if (outage.partial_share) {
+    const std::string failed = fmt::format("{:.0f} % of new connections failed", 100 * *outage.partial_share);
+    const double complete_s = outage.complete_s.value_or(0);
+    if (complete_s == 0) return fmt::format("For {}, {}", length, failed);
+    return fmt::format("Clients were not served for {}, and {} for the rest of {}", seconds_text(complete_s), failed,
+                       length);
+  }
+  if (outage.only == "connect") return "Open sessions worked, but new connections failed for " + length;
+  return (outage.only.empty() ? "Clients were not served for " : "Every " + outage.only + " request failed for ") +
+         length;
+}
+
 class RunAssessor {
  public:
   RunAssessor(const Report& report, const matrix::Attempt& attempt, FailureOutcome& outcome)
@@ -38,6 +54,9 @@ class RunAssessor {
         outcome_.warnings.push_back(fmt::format("{} ({})", remark.text, remark.seen_in));
     }
     if (workload_ != nullptr) measure();
+    for (const SetupDifference& one : report_.record.setup.differences) {
+      if (!one.warning.empty()) outcome_.warnings.push_back(fmt::format("{}: {}", one.source, one.warning));
+    }
     add_losses();
     add_failed_checks();
     add_failover_at_stall();
@@ -61,15 +80,9 @@ class RunAssessor {
     outcome_.down_s = down.seconds;
     outcome_.lost = down.lost_writes;
     if (workload_->latency) outcome_.median_ms = workload_->latency->p50;
-    // A stall is meant to end by itself.
-    const bool is_stall =
-        std::ranges::any_of(report_.verdict.results, [](const auto& one) { return one.is("roles_kept"); });
-    const auto ended_it = [&](const FaultSpan& fault) {
-      return outage_ != nullptr && fault.end_s && outage_->start_s < *fault.end_s &&
-             std::ranges::contains(outage_->parts, OutagePhase::kFault, &OutagePart::phase);
-    };
-    outcome_.is_lower_bound = !down.ended || !down.at_least_because.empty() ||
-                              (!is_stall && std::ranges::any_of(report_.timeline.faults, ended_it));
+    outcome_.is_lower_bound = down.is_lower_bound();
+    outcome_.loss_is_lower_bound = down.loss_is_lower_bound();
+    if (outage_ != nullptr) outcome_.parts = outage_->parts;
     if (report_.alert_rules.empty() || report_.timeline.faults.empty()) return;
     // An alert that fired before the failure says nothing about it.
     const double from_s = report_.timeline.faults.front().start_s;
@@ -84,14 +97,35 @@ class RunAssessor {
         fired.empty() ? "none" : fmt::format("{}, after {}", fired.begin()->second, seconds_text(fired.begin()->first));
   }
 
+  // Null if nothing explains it.
+  [[nodiscard]] const OutagePart* longest_part() const {
+    const auto longest = std::ranges::max_element(outcome_.parts, {}, &OutagePart::length_s);
+    return longest == outcome_.parts.end() || longest->phase == OutagePhase::kUnattributed ? nullptr : &*longest;
+  }
+
+  void blame_longest_part(AssessFinding& found) const {
+    const OutagePart* const longest = longest_part();
+    if (longest == nullptr) return;
+    found.setting = longest->setting;
+    found.value = longest->value;
+    found.cause.because = longest->cause;
+  }
+
   void add_losses() {
     for (const Symptom& loss : losses_of(report_.verdict)) {
-      AssessFinding& found = add(FindingKind::kData, static_cast<double>(loss.violation->count), loss.text);
+      const DataLoss measured = data_loss(report_.verdict, loss.check->subject());
+      const std::uint64_t count = measured.writes.value_or(loss.violation->count);
+      const auto longest = std::ranges::max_element(measured.losses, {}, &Loss::length_s);
+      const bool has_length = longest != measured.losses.end();
+      AssessFinding& found = add(FindingKind::kData, static_cast<double>(count),
+                                 fmt::format("{}{} {} lost{}.", outcome_.loss_is_lower_bound ? "At least " : "",
+                                             plural(count, "acknowledged write"), count == 1 ? "was" : "were",
+                                             has_length ? ", those of " + seconds_text(longest->length_s) : ""));
       found.is_accepted = matrix::unaccepted_losses(attempt_.facts).empty();
       if (found.is_accepted) found.text += " Your `rpo` covers that.";
       const LossAdvice advice = loss_advice(report_, loss);
       if (advice.overrides.empty()) {
-        add_sentence(found.text, advice.evidence);
+        found.cause.because = advice.evidence;
       } else {
         found.setting = advice.overrides.front().substr(0, advice.overrides.front().find('='));
         if (outcome_.settings.contains(found.setting)) found.value = outcome_.settings.at(found.setting);
@@ -109,7 +143,9 @@ class RunAssessor {
       const FindingKind kind = symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown;
       add(kind, symptom.check->is(kSelfHeals) ? outcome_.down_s.value_or(0) : 0,
           symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
-      if (symptom.check->is(kSelfHeals)) add_sentence(outcome_.findings.back().text, report_.server_state);
+      if (!symptom.check->is(kSelfHeals)) continue;
+      add_sentence(outcome_.findings.back().text, report_.server_state);
+      blame_longest_part(outcome_.findings.back());
     }
   }
 
@@ -132,17 +168,10 @@ class RunAssessor {
     if (stayed_down_ || length_s < kLeastOutageS ||
         std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
-    std::string text = fmt::format("{} for {}",
-                                   outage_->only_slow       ? "Requests were slow"
-                                   : outage_->partial_share ? "Some new connections failed"
-                                                            : "Clients were not served",
-                                   length);
-    const auto longest = std::ranges::max_element(outage_->parts, {}, &OutagePart::length_s);
-    const bool is_explained = longest != outage_->parts.end() && longest->phase != OutagePhase::kUnattributed;
-    if (is_explained)
-      text += fmt::format(", of which {} were {}", seconds_text(longest->length_s()), phase_label(longest->phase));
-    AssessFinding& found = add(FindingKind::kOutage, length_s, text + ".");
-    if (is_explained) std::tie(found.setting, found.value) = std::pair(longest->setting, longest->value);
+    std::string text = what_clients_saw(*outage_, length);
+    if (const OutagePart* const longest = longest_part(); longest != nullptr && outcome_.parts.size() > 1)
+      text += fmt::format(", of which {} took {}", phase_label(longest->phase), seconds_text(longest->length_s()));
+    blame_longest_part(add(FindingKind::kOutage, length_s, text + "."));
   }
 
   const Report& report_;
@@ -159,6 +188,16 @@ bool is_grave(const AssessFinding& finding) {
 }
 
 }  // namespace
+
+std::string FailureOutcome::down_text() const {
+  if (!no_verdict.empty()) return "no verdict";
+  if (!down_s) return "not known";
+  return *down_s == 0 ? "0 s" : (is_lower_bound ? "at least " : "") + seconds_text(*down_s);
+}
+
+std::string FailureOutcome::lost_text() const {
+  return lost ? (loss_is_lower_bound ? "at least " : "") + count_text(*lost) : "not known";
+}
 
 std::string_view AssessFinding::kind_name() const {
   constexpr std::array kNames{"data", "stayed_down", "failing_before_any_fault", "stall", "no_alert", "outage"};
@@ -180,8 +219,12 @@ std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, cons
     // The candidate fixes name settings by path. The report has warned of a plan that cannot be read.
     if (const auto plan = language::load_plan(folder / attempt->folder / "plan.json")) {
       for (const language::Setting& one : language::settings_of(*plan)) outcome.settings[one.path] = one.value;
+      outcome.path = client_path(*plan, attempt->facts);
     }
-    if (report) RunAssessor(*report, *attempt, outcome).assess();
+    if (report) {
+      RunAssessor(*report, *attempt, outcome).assess();
+      add_causes(outcome, report->record.setup, logs_since_fault(folder / attempt->folder, *report));
+    }
     // Such as a failed clean-up, or a server that did not come up.
     if (test.fails_matrix() && std::ranges::none_of(outcome.findings, is_grave)) {
       outcome.findings.emplace_back(FindingKind::kStayedDown, name,
@@ -191,20 +234,6 @@ std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, cons
     }
   }
   std::ranges::stable_sort(all, {}, &FailureOutcome::failure);
-  return all;
-}
-
-std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes) {
-  std::vector<AssessFinding> all;
-  for (const FailureOutcome& outcome : outcomes) all.append_range(outcome.findings);
-  std::ranges::stable_sort(all, {},
-                           [](const AssessFinding& one) { return std::tuple(one.kind, one.is_accepted, -one.size); });
-  std::set<std::pair<FindingKind, std::string>> seen;
-  std::erase_if(all, [&](const AssessFinding& one) {
-    const std::string cause =
-        one.kind == FindingKind::kNoAlert ? one.failure.substr(0, one.failure.find('-')) : one.setting;
-    return !cause.empty() && !seen.emplace(one.kind, cause).second;
-  });
   return all;
 }
 

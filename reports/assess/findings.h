@@ -1,26 +1,33 @@
 #pragma once
-// What the runs of `chamber assess` showed, and the findings that follow from it.
+// The outcome of each run of `chamber assess`, and the findings that follow from it.
 
 #include <filesystem>
 #include <map>
 
+#include "harness/document/written_key.h"
 #include "matrix/result.h"
+#include "reports/assess/tested_system.h"
 
 namespace chamber {
+
+struct FindingCause {
+  std::string because = {};           // whole sentences, with keys in backticks; empty: the run shows no cause
+  std::vector<WrittenKey> keys = {};  // the most important first
+};
 
 struct AssessFinding {
   // In the order of their rank.
   enum class Kind : std::uint8_t { kData, kStayedDown, kFailingBefore, kStall, kNoAlert, kOutage };
 
   Kind kind = Kind::kOutage;
-  std::string failure;  // "postgres-dies"
-  std::string text;
+  std::string failure;       // "postgres-dies"
+  std::string text;          // the failure, and its effect on clients
   double size = 0;           // writes or seconds
-  std::string setting = {};  // behind it: "stack.postgres.ttl"; may be empty
+  std::string setting = {};  // behind it, for programs and never for people: "stack.postgres.ttl"; may be empty
   std::string value = {};
   bool is_accepted = false;  // a loss that an RPO covers
+  FindingCause cause = {};
 
-  // As CandidateFix::finding.
   [[nodiscard]] std::string_view kind_name() const;
 };
 
@@ -36,8 +43,16 @@ struct FailureOutcome {
   std::string alert = {};                  // empty: there are no rules
   std::optional<double> median_ms = {};
   std::vector<AssessFinding> findings = {};
-  std::vector<std::string> warnings = {};            // about the platform
+  std::vector<std::string> warnings = {};            // about the team's files, which no failure can measure
   std::map<std::string, std::string> settings = {};  // of its plan
+  std::vector<OutagePart> parts = {};                // of its longest outage
+  bool loss_is_lower_bound = false;
+  ClientPath path = {};  // of its load
+
+  // "at least 31 s", "no verdict"
+  [[nodiscard]] std::string down_text() const;
+  // "at least 41", "not known"
+  [[nodiscard]] std::string lost_text() const;
 };
 
 // `folder` is the matrix's.
@@ -46,5 +61,8 @@ struct FailureOutcome {
 
 // The gravest first. Of those with one kind and one setting, only the largest stays.
 [[nodiscard]] std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& outcomes);
+
+// Each once, in the order of the outcomes.
+[[nodiscard]] std::vector<std::string> distinct_warnings(const std::vector<FailureOutcome>& outcomes);
 
 }  // namespace chamber

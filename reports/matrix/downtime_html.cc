@@ -71,8 +71,8 @@ class DotChart {
                                   ? fmt::format(R"(<circle cx="{:.1f}" cy="{}" r="{}"/>)", left, height, kDot / 2)
                                   : fmt::format(R"(<path d="M{:.1f} {}l11 6l-11 6z"/>)", left, height - 6);
     const std::string mark = fmt::format(R"(<g class="{}"><title>{}{}: {}</title>{}</g>)", style,
-                                         downtime.ended && downtime.at_least_because.empty() ? "" : "at least ",
-                                         seconds_text(downtime.seconds), escape_markup(run.id), shape);
+                                         downtime.is_lower_bound() ? "at least " : "", seconds_text(downtime.seconds),
+                                         escape_markup(run.id), shape);
     return run.link.empty() ? mark : fmt::format(R"(<a href="{}">{}</a>)", escape_markup(run.link), mark);
   }
 

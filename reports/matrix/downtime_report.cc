@@ -60,10 +60,13 @@ std::string loss_count_cell(const VariantSummary& variant) {
 
 std::string loss_cell(const VariantSummary& variant) {
   std::optional<double> longest_s;
+  bool is_bound = false;
   for (const matrix::MeasuredRun& run : variant.runs) {
+    is_bound = is_bound || run.downtime.loss_is_lower_bound();
     for (const Loss& loss : run.downtime.losses) longest_s = std::max(longest_s.value_or(0), loss.length_s);
   }
-  return loss_count_cell(variant) + (longest_s ? fmt::format("; RPO {}", seconds_text(*longest_s)) : "");
+  return loss_count_cell(variant) +
+         (longest_s ? fmt::format("; RPO {}{}", is_bound ? "≥ " : "", seconds_text(*longest_s)) : "");
 }
 
 // The limit gets a column of its own, so that it hides no run and each run is on its true side.
@@ -123,7 +126,7 @@ Cells cells(const VariantSummary& variant) {
   const auto figure = [&](double time, bool may_move) { return (may_move ? "≥ " : "") + quantity_text(time, "s"); };
   const bool is_open = variant.never_ended > 0 || !lower_bound_reason(variant).empty();
   const bool best_is_open = std::ranges::none_of(variant.runs, [&](const matrix::MeasuredRun& run) {
-    return run.downtime.ended && run.downtime.at_least_because.empty() && run.downtime.seconds <= variant.best_s;
+    return !run.downtime.is_lower_bound() && run.downtime.seconds <= variant.best_s;
   });
   std::string middle = figure(variant.median_s, is_open);
   if (variant.interval)
@@ -210,10 +213,15 @@ std::vector<std::string> sentences(const DowntimeSummary& summary) {
 }
 
 TimeAxis axis(const DowntimeSummary& summary) {
-  constexpr double kMostSteps = 8;
-  double top = 0.1;
+  double longest_s = 0;
   for (const VariantSummary& variant : summary.variants)
-    top = std::max({top, variant.worst_s, variant.limit_s.value_or(0)});
+    longest_s = std::max({longest_s, variant.worst_s, variant.limit_s.value_or(0)});
+  return axis_up_to(longest_s);
+}
+
+TimeAxis axis_up_to(double longest_s) {
+  constexpr double kMostSteps = 8;
+  const double top = std::max(0.1, longest_s);
   const double decade = std::pow(10, std::floor(std::log10(top / kMostSteps)));
   double step = 10 * decade;
   for (const double factor : {5, 2}) {

@@ -41,6 +41,7 @@ struct TimeAxis {
 
   [[nodiscard]] double end_s() const { return step_s * steps; }
 };
+[[nodiscard]] TimeAxis axis_up_to(double longest_s);
 [[nodiscard]] TimeAxis axis(const matrix::DowntimeSummary& summary);
 
 }  // namespace downtime_view

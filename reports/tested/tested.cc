@@ -14,21 +14,6 @@
 namespace chamber {
 namespace {
 
-// "PostgreSQL 15.18" and "Patroni 4.1.6" for "postgres: postgresql+patroni 15.18 + 4.1.6".
-std::vector<std::string> servers_of_engine(const std::string& engine) {
-  static const servers::Catalogue kCatalogue = servers::Catalogue::open().value_or(servers::Catalogue());
-  const auto [component, version] = component_and_version(engine).value_or(std::pair(engine, ""));
-  if (version.empty() || engine.contains(RunRecord::Engine::kBrokenMark)) return {engine};
-  const std::string name = text::words(engine).at(1);
-  if (name == kStandIn) return {"a stand-in for " + component};
-  std::vector<std::string> all;
-  for (const auto& [one, its_version] : std::views::zip(text::split_all(name, "+"), text::split_all(version, " + "))) {
-    const auto entry = std::ranges::find(kCatalogue.entries, one, &servers::Entry::name);
-    all.push_back((entry == kCatalogue.entries.end() || entry->title.empty() ? one : entry->title) + " " + its_version);
-  }
-  return all;
-}
-
 // Sources with the same text share a line.
 std::vector<std::string> difference_lines(const RunSetup& setup, bool affect_figures) {
   std::vector<std::pair<std::string, std::string>> sources;
@@ -54,7 +39,7 @@ WhatWasTested tested_in(const matrix::CaseResult& test, const matrix::Facts& fac
   WhatWasTested tested;
   tested.settings = {(environment.empty() ? "" : "the environment " + environment + ", ") + setup.summary};
   for (const auto& [path, value] : setup.overrides) {
-    if (path != "shift" && path != "seed" && path != "stack.tuning")
+    if (path != "shift" && path != "seed" && path != "stack.tuning" && !setup.repeats_files(path))
       tested.overrides.push_back(fmt::format("{}={}", path, value));
   }
   for (const std::string& engine : facts.engines) tested.servers.append_range(servers_of_engine(engine));
@@ -89,6 +74,20 @@ bool is_one_line(std::vector<std::string> Tested::*row) {
 }
 
 }  // namespace
+
+std::vector<std::string> servers_of_engine(const std::string& engine) {
+  static const servers::Catalogue kCatalogue = servers::Catalogue::open().value_or(servers::Catalogue());
+  const auto [component, version] = component_and_version(engine).value_or(std::pair(engine, ""));
+  if (version.empty() || engine.contains(RunRecord::Engine::kBrokenMark)) return {engine};
+  const std::string name = text::words(engine).at(1);
+  if (name == kStandIn) return {"a stand-in for " + component};
+  std::vector<std::string> all;
+  for (const auto& [one, its_version] : std::views::zip(text::split_all(name, "+"), text::split_all(version, " + "))) {
+    const auto entry = std::ranges::find(kCatalogue.entries, one, &servers::Entry::name);
+    all.push_back((entry == kCatalogue.entries.end() || entry->title.empty() ? one : entry->title) + " " + its_version);
+  }
+  return all;
+}
 
 std::vector<std::string> differences_for(const RunSetup& setup) {
   return difference_lines(setup, true);

@@ -28,6 +28,9 @@ struct WhatWasTested {
 [[nodiscard]] WhatWasTested what_was_tested(const std::vector<matrix::CaseResult>& cases);
 [[nodiscard]] WhatWasTested what_was_tested(const RunRecord& record);
 
+// "PostgreSQL 15.18" and "Patroni 4.1.6" for "postgres: postgresql+patroni 15.18 + 4.1.6".
+[[nodiscard]] std::vector<std::string> servers_of_engine(const std::string& engine);
+
 // The differences that can change a figure.
 [[nodiscard]] std::vector<std::string> differences_for(const RunSetup& setup);
 
