@@ -172,6 +172,51 @@ TEST_F(InitFrom, TakesThePoolerAndEitherAllOrNoneOfThePolicies) {
   EXPECT_THAT(init().out, HasSubstr("left out  NetworkPolicy/db/same-namespace-only"));
 }
 
+TEST_F(InitFrom, TakesTheRulesAndMonitorsOfItsServers) {
+  const auto resource = [](const std::string& kind, const std::string& name, const std::string& spec) {
+    return "---\n{apiVersion: monitoring.coreos.com/v1, kind: " + kind + ", metadata: {name: " + name +
+           ", namespace: watch}, spec: " + spec + "}\n";
+  };
+  const auto rule = [&](const std::string& name, const std::string& series) {
+    return resource("PrometheusRule", name, "{groups: [{name: g, rules: [{alert: A, expr: " + series + " > 0}]}]}");
+  };
+  copy_case("pooler-left-out");
+  put("db/watch.yaml", rule("lag", "cnpg_pg_replication_lag") + rule("sales", "orders_failed") +
+                           resource("PodMonitor", "near", "{namespaceSelector: {matchNames: [db]}}") +
+                           resource("PodMonitor", "far", "{namespaceSelector: {matchNames: [web]}}"));
+  ASSERT_EQ(init().code, 0);
+  EXPECT_THAT(text_of(platform()), AllOf(HasSubstr("- PrometheusRule/watch/lag\n"), Not(HasSubstr("sales")),
+                                         HasSubstr("- PodMonitor/watch/near\n"), Not(HasSubstr("watch/far"))));
+}
+
+TEST_F(InitFrom, AClusterThatSyncsAnotherOnesPathDoesNotHideIt) {
+  for (const std::string cluster : {"dev", "prod", "staging"}) {
+    put("clusters/" + cluster + "/flux-system/gotk-sync.yaml", flux_kustomization("flux-system", "./clusters/prod"));
+    put("clusters/" + cluster + "/apps.yaml", kHelmRepository + flux_kustomization("apps", "apps/" + cluster));
+    put("apps/" + cluster + "/all.yaml", helm_release("safe", "vault"));
+  }
+  const Ended ended = init();
+  EXPECT_THAT(text_of(platform()), HasSubstr("  - flux: ../clusters/prod\n"));
+  EXPECT_THAT(ended.out, HasSubstr("{flux: ../clusters/staging"));
+}
+
+TEST_F(InitFrom, TakesNoFileThatAnApplicationExcludes) {
+  const auto chart = [](const std::string& name) {
+    return argo_application(name,
+                            "{repoURL: 'https://charts.example.test', chart: " + name + ", targetRevision: 1.0.0}");
+  };
+  put("apps/root.yaml", argo_application("root",
+                                         "{repoURL: 'https://git.example.test/a/b', path: apps, directory: "
+                                         "{recurse: true, exclude: '{root.yaml,_*.yaml,templates/*}'}}"));
+  put("apps/safe.yaml", chart("vault"));
+  put("apps/_new.yaml", chart("minio"));
+  put("apps/templates/db.yaml", chart("postgresql"));
+  const Ended ended = init();
+  EXPECT_THAT(text_of(platform()),
+              AllOf(HasSubstr("Application/argocd/vault"), Not(HasSubstr("minio")), Not(HasSubstr("postgresql"))));
+  EXPECT_THAT(ended.out, HasSubstr("the Application root excludes it"));
+}
+
 TEST_F(InitFrom, ListsWhatTheClusterDoesNotReachAndWhatDoesNotRender) {
   copy_case("unsealer-left-out");
   put("apps/shop.yaml", kHelmRepository + helm_release("shop", "postgresql"));
