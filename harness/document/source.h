@@ -49,6 +49,7 @@ class Source {
   [[nodiscard]] std::string file() const { return kind_ == Kind::kFile ? *name_ : std::string(); }
   // 0 where it stands in no file.
   [[nodiscard]] int line() const { return line_; }
+  [[nodiscard]] int column() const { return column_; }
 
   // Files in the order of their names, then positions; overrides and the rest behind all files.
   [[nodiscard]] std::strong_ordering operator<=>(const Source& other) const;
