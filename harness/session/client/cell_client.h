@@ -54,6 +54,7 @@ struct StartCell {
   const PlatformChange* change = nullptr;           // its old revision is installed; it must outlive the cell
   std::map<std::string, std::filesystem::path> given_servers = {};  // set by Target::start_cell()
   std::map<std::string, Clue> advice = {};                          // likewise: TeamPlatform::advice
+  bool stays_empty = false;  // with a platform file: the cell is a TeamCluster, and nothing is installed yet
 };
 
 struct TeamPlatform;  // harness/session/platform/team_platform.h

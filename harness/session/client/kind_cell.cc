@@ -21,11 +21,13 @@
 #include "harness/session/cells.h"
 #include "harness/session/change/platform_change.h"
 #include "harness/session/client/cell_client.h"
+#include "harness/session/client/team_cluster.h"
 #include "harness/session/host/cell_host.h"
 #include "harness/session/platform/built_in_operator.h"
 #include "harness/session/platform/find_platform.h"
 #include "harness/session/platform/foreseen_platform.h"
 #include "harness/session/platform/platform_fit.h"
+#include "harness/session/platform/releases.h"
 #include "harness/session/platform/team_platform.h"
 #include "harness/session/wire_format.h"
 
@@ -114,7 +116,7 @@ void add_removed_hooks(const json& failed, std::vector<Clue>& warnings) {
   }
 }
 
-class KindCell final : public OwnedCell {
+class KindCell final : public TeamCluster {
  public:
   KindCell(RunFolder folder, Channel keeper, Process process, kind::ImageCatalogue images, Duration stop_timeout)
       : folder_(std::move(folder)),
@@ -145,44 +147,52 @@ class KindCell final : public OwnedCell {
     return connect();
   }
 
-  // Installs the user's platform, and waits until it runs.
-  Result<void> install(const kubernetes::PlatformFile& platform, const kind::InstallPlan& plan, const Stack& stack,
-                       const CellEvent& on_event) {
+  void take_plan(kubernetes::PlatformFile platform, kind::InstallPlan plan, std::map<std::string, Clue> advice) {
+    file_ = std::move(platform);
+    plan_ = std::move(plan);
+    advice_ = std::move(advice);
+  }
+
+  [[nodiscard]] const kubernetes::Preparation& preparation() const override { return plan_.preparation; }
+
+  Result<void> install(std::vector<kind::InstallStep> steps, bool with_disks, const CellEvent& on_event) override {
     // Nobody knows yet which claim will be of which component, so all get fault-injecting disks if one needs it.
-    CHAMBER_TRY(connection_->command({{"do", "bind_claims"},
-                                      {"cell", kind::cell_id_of(folder_.path())},
-                                      {"nodes", nodes_},
-                                      {"disks", !stack.loses_power.empty()}}));
-    const Fd file = CHAMBER_TRY(kind::to_memory_file(plan));
-    json images = CHAMBER_TRY(keep({{"do", "install"}}, on_event, {file.get()}));
+    CHAMBER_TRY(connection_->command(
+        {{"do", "bind_claims"}, {"cell", kind::cell_id_of(folder_.path())}, {"nodes", nodes_}, {"disks", with_disks}}));
+    plan_.steps = std::move(steps);
+    const Fd file = CHAMBER_TRY(kind::to_memory_file(plan_));
+    installed_ = CHAMBER_TRY(keep({{"do", "install"}}, on_event, {file.get()}));
+    return {};
+  }
+
+  Result<void> find(const Stack& stack, const std::set<std::string>& components, const std::vector<std::string>& values,
+                    const CellEvent& on_event) override {
     const Instant since = now();
     on_event(stage("pods", "started", Duration{}));
     // An operator creates its pods only now, with images that no source may have named.
     const auto bring_images = [&]() -> Result<std::vector<std::string>> {
-      images = CHAMBER_TRY(keep({{"do", "images"}}, on_event));
-      return images.at("missing_images").get<std::vector<std::string>>();
+      installed_ = CHAMBER_TRY(keep({{"do", "images"}}, on_event));
+      return installed_.at("missing_images").get<std::vector<std::string>>();
     };
-    auto found = find_platform(platform, plan.preparation, stack, folder_.path() / kind::kKubeconfig, bring_images);
+    auto found =
+        find_platform(file_, plan_.preparation, stack, components, folder_.path() / kind::kKubeconfig, bring_images);
     if (!found) {
       const std::string message = secrets().redact(found.error().message());
-      return fail(found.error().kind(), "{}{}", kubernetes::without_copied_text(message, plan.preparation.sources),
-                  images.value("images_not_loaded", ""));
+      return fail(found.error().kind(), "{}{}", kubernetes::without_copied_text(message, plan_.preparation.sources),
+                  installed_.value("images_not_loaded", ""));
     }
-    add_removed_hooks(images.at("failed_hooks"), found->remarks);
-    for (const json& refusal : images.at("refusals"))
+    add_removed_hooks(installed_.at("failed_hooks"), found->remarks);
+    for (const json& refusal : installed_.at("refusals"))
       found->remarks.push_back({secrets().redact(refusal.at(0).get<std::string>()), refusal.at(1).get<std::string>()});
+    reword(found->remarks, advice_);
+    found->chart_values = values;
     platform_ = *std::move(found);
     on_event(stage("pods", "done", now() - since));
     return {};
   }
 
-  void reword_warnings(const std::map<std::string, Clue>& advice) { reword(platform_->remarks, advice); }
-
-  Result<void> install(const BuiltInOperator& built_in, const kind::InstallPlan& plan, const Stack& stack,
-                       const CellEvent& on_event) {
-    CHAMBER_CHECK(install(built_in.platform(), plan, stack, on_event));
-    built_in.claim(*platform_, images_);
-    return {};
+  void claim_for(const BuiltInOperator& built_in) {
+    if (platform_) built_in.claim(*platform_, images_);
   }
 
   Result<json> open(const Stack& asked, const std::map<std::string, fs::path>&) override {
@@ -200,7 +210,8 @@ class KindCell final : public OwnedCell {
       CHAMBER_CHECK(remember(as_in_cell(*platform_, stack), folder_.path()));
     }
     std::vector<int> descriptors{folder_.lock_fd()};
-    if (revisions_.valid()) descriptors.push_back(revisions_.get());
+    const Fd revisions = std::move(revisions_);
+    if (revisions.valid()) descriptors.push_back(revisions.get());
     return connection_->command(request, {}, descriptors);
   }
 
@@ -212,7 +223,11 @@ class KindCell final : public OwnedCell {
       return fail_not_run("an image of {} is not available:{}", change.steps.forward.to,
                           images.value("images_not_loaded", ""));
     }
-    revisions_ = CHAMBER_TRY(kubernetes::steps_file(change.steps));
+    return take_revisions(change.steps);
+  }
+
+  Result<void> take_revisions(const kubernetes::RevisionSteps& steps) override {
+    revisions_ = CHAMBER_TRY(kubernetes::steps_file(steps));
     return {};
   }
 
@@ -249,6 +264,11 @@ class KindCell final : public OwnedCell {
       if (body.contains("error"))
         return std::unexpected(error_from_json(error_to_json(error_from_json(body["error"]))));
       if (body.contains("progress")) stages.go_on_to(body["progress"]);
+      if (body.contains("step")) {
+        const auto took =
+            std::chrono::duration_cast<Duration>(std::chrono::duration<double>(body.value("took_s", 0.0)));
+        on_event(stage(body["step"], body.contains("took_s") ? "done" : "started", took));
+      }
       if (!body.contains("done")) continue;
       stages.go_on_to("");
       return body;
@@ -294,6 +314,10 @@ class KindCell final : public OwnedCell {
   int nodes_ = 1;  // Kubernetes nodes that carry pods
   int zones_ = 0;
   json ports_;
+  kubernetes::PlatformFile file_;
+  kind::InstallPlan plan_;
+  std::map<std::string, Clue> advice_;
+  json installed_;  // the supervisor's last answer about the installation
   Fd revisions_;
   std::optional<TeamPlatform> platform_;
   std::optional<CellConnection> connection_;
@@ -331,9 +355,21 @@ Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, con
   CHAMBER_CHECK(cell->create(platform ? static_cast<int>(platform->kubernetes_nodes) : stack.kubernetes_nodes,
                              platform ? platform->fill_in.zones : stack.kubernetes_zones, plan.has_value(),
                              !plan && !stack.team.files.empty(), own_images, on_event));
-  if (platform) CHAMBER_CHECK(cell->install(*platform, *plan, stack, on_event));
-  if (platform) cell->reword_warnings(request.advice);
-  if (built_in) CHAMBER_CHECK(cell->install(*built_in, *plan, stack, on_event));
+  if (!plan) return cell;
+  const kubernetes::PlatformFile file = built_in ? built_in->platform() : platform.value_or(kubernetes::PlatformFile());
+  std::vector<kind::InstallStep> steps;
+  if (request.stays_empty) {
+    // Helm's own release would know nothing of a removal, or of a later edit.
+    for (kubernetes::RenderedSource& source : plan->preparation.sources) source.has_own_installer = !source.is_rendered;
+  } else if (platform) {
+    const Releases releases(plan->preparation.sources, platform->hints);
+    steps = releases.steps_for(releases.all());
+  }
+  cell->take_plan(file, *std::move(plan), request.advice);
+  if (request.stays_empty) return cell;
+  CHAMBER_CHECK(cell->install(std::move(steps), !stack.loses_power.empty(), on_event));
+  CHAMBER_CHECK(cell->find(stack, {}, file.rendering.values, on_event));
+  if (built_in) cell->claim_for(*built_in);
   if (request.change != nullptr) CHAMBER_CHECK(cell->take_change(*request.change, on_event));
   return cell;
 }

@@ -7,6 +7,7 @@
 #include "fixtures/substrates/kind/cluster/image_supply.h"
 #include "fixtures/substrates/kind/kind_substrate.h"
 #include "fixtures/substrates/kind/node/kubernetes_nodes.h"
+#include "fixtures/substrates/kind/node/volumes.h"
 #include "fixtures/substrates/kind/packets/packet_holder.h"
 #include "harness/process/skewed_clocks.h"
 #include "harness/session/drivers/driver.h"
@@ -73,6 +74,10 @@ Result<std::unique_ptr<Substrate>> open_kind(const Message& message, HostResourc
 
 Result<void> bind_kind_claims(const Message& message, HostResources& resources) {
   const nlohmann::json& request = message.body;
+  if (resources.volumes) {
+    resources.volumes->use_disks(request.at("disks"));
+    return {};
+  }
   resources.volumes = CHAMBER_TRY(
       kind::serve_claims(request.at("cell"), resources.folder.path(), request.at("nodes"), request.at("disks")));
   return {};

@@ -15,6 +15,9 @@
 //   {"do": "judge", …}  the same without load and faults: the bring-up, as far as it was made, is judged
 //       both with one descriptor, of the plan's JSON, and if another follows, of the folder for what the run leaves,
 //       which is the cell's own otherwise
+//   {"do": "restore"}, {"do": "roll_out"}   on a team's platform: fixtures/components/rollout/restore.h
+//   {"do": "close", "removed": [component, …]}   on kind: another "open" may follow. It meets the team's servers as
+//       they are, except those of the removed components
 //   {"do": "env"}, {"do": "status"}, {"do": "stack"}
 //   {"do": "exec", "node": name, "arguments": […]} with three descriptors
 //   {"do": "abort"}     like "cancel", it has no answer; it kills the run's commands, also those that undo

@@ -6,6 +6,7 @@
 #include <array>
 #include <thread>
 
+#include "fixtures/components/rollout/restore.h"
 #include "fixtures/platform/data/filling.h"
 #include "fixtures/platform/operator/operator.h"
 #include "fixtures/registry/registry.h"
@@ -74,6 +75,7 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
   const json& request = message.body;
   const std::string what = request.value("do", "");
   if (what == "open") return open(message);
+  if (what == "close") return close(request);
   if (what == "bind_claims" && driver_.bind_claims != nullptr) {
     CHAMBER_CHECK(driver_.bind_claims(message, resources_));
     return json{{"done", true}};
@@ -88,6 +90,11 @@ Result<json> HostedCell::carry_out(const Tell& tell, const Message& message, con
   if (what == "fill") {
     const std::lock_guard lock(changing_);
     return fill_with_data(*platform_, tell, message, stop);
+  }
+  if (what == "restore" || what == "roll_out") {
+    const std::lock_guard lock(changing_);
+    CHAMBER_CHECK(what == "restore" ? rollout::restore(*platform_, stop) : rollout::roll_out(*platform_, stop));
+    return json{{"done", true}};
   }
   if (what == "env") return json{{"done", true}, {"environment", CHAMBER_TRY(platform_->environment())}};
   if (what == "status") return status();
@@ -122,11 +129,25 @@ Result<json> HostedCell::open(const Message& message) {
     options.found.push_back(CHAMBER_TRY(document::read_json(found_shape(), found)));
   }
   options.monitoring = request.value("monitoring", "");
+  options.memory = memory_;
   has_team_platform_ = request.contains("found");
   CHAMBER_CHECK(use_services_of(options.stack));
   substrate_ = CHAMBER_TRY(driver_.open(message, resources_, options));
   platform_ = CHAMBER_TRY(Platform::create(definitions(), options, *substrate_));
   return json{{"done", true}, {"ca", platform_->ca_pem()}};
+}
+
+Result<json> HostedCell::close(const json& request) {
+  const std::lock_guard lock(changing_);
+  // Built-in servers go with their cell.
+  for (const NodeSpec& node : substrate_ ? substrate_->nodes() : std::vector<NodeSpec>()) {
+    if (!node.found) memory_->by_component.erase(node.component);
+  }
+  for (const json& component : request.at("removed")) memory_->by_component.erase(component.get<std::string>());
+  platform_.reset();
+  substrate_.reset();
+  CHAMBER_CHECK(remove_logs(path()));  // each run has a copy of its part
+  return json{{"done", true}};
 }
 
 Result<json> HostedCell::up(const Tell& tell, const json& request, const std::stop_token& stop) {
@@ -185,7 +206,7 @@ Result<json> HostedCell::run_scenario(const Tell& tell, const Message& message, 
   const std::vector<RunRecord::Place> placement = CHAMBER_TRY(placement_of(*platform_));
   const RunLogs logs(path() / "logs");
   const RunOutcome outcome = CHAMBER_TRY(captured(request, folder, judged));
-  if (folder != path() && target.substrate().has(Capability::kLiveLogs)) CHAMBER_CHECK(logs.copy_to(folder / "logs"));
+  if (folder != path()) CHAMBER_CHECK(logs.copy_to(folder / "logs"));
   const ArtifactRequest artifacts{.folder = folder,
                                   .run = request.at("run"),
                                   .cell_folder = resources_.folder.path(),

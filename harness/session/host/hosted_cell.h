@@ -31,6 +31,7 @@ class HostedCell {
 
  private:
   Result<nlohmann::json> open(const Message& message);
+  Result<nlohmann::json> close(const nlohmann::json& request);
   Result<nlohmann::json> up(const Tell& tell, const nlohmann::json& request, const std::stop_token& stop);
   Result<nlohmann::json> run_scenario(const Tell& tell, const Message& message, const std::stop_token& stop);
   Result<RunOutcome> captured(const nlohmann::json& request, const std::filesystem::path& folder,
@@ -43,6 +44,7 @@ class HostedCell {
   HostResources resources_;
   std::unique_ptr<Substrate> substrate_;
   std::unique_ptr<Platform> platform_;
+  std::shared_ptr<CellMemory> memory_ = std::make_shared<CellMemory>();
   bool has_team_platform_ = false;
   std::mutex changing_;  // one bring-up or run at a time
 };

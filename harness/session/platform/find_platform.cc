@@ -45,10 +45,14 @@ Result<void> complete(FoundComponent& found, Objects& api) {
 }
 
 // What still lacks of what was recognised.
-std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory) {
+std::string missing(const std::vector<FoundComponent>& components, const kubernetes::Inventory& inventory,
+                    const std::set<std::string>& awaited) {
   std::vector<std::string> all = kubernetes::unfinished(inventory, known_components().recognisers);
   for (const FoundComponent& component : components) {
     all.append_range(component.missing);
+  }
+  for (const std::string& name : awaited) {
+    if (!std::ranges::contains(components, name, &FoundComponent::component)) all.push_back(name + " has no pod");
   }
   if (!components.empty() || !all.empty()) return fmt::format("{}", fmt::join(all, "; "));
   return fmt::format(
@@ -122,7 +126,8 @@ Result<void> complete_all(TeamPlatform& team, const kubernetes::Inventory& inven
 }  // namespace
 
 Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, const kubernetes::Preparation& preparation,
-                                   const Stack& stack, const fs::path& kubeconfig, const BringImages& bring_images) {
+                                   const Stack& stack, const std::set<std::string>& awaited, const fs::path& kubeconfig,
+                                   const BringImages& bring_images) {
   const auto api = CHAMBER_TRY(kubernetes::objects_from_kubeconfig(kubeconfig));
   TeamPlatform team{.file = platform.file.string(),
                     .components = {},
@@ -146,7 +151,8 @@ Result<TeamPlatform> find_platform(const kubernetes::PlatformFile& platform, con
     const kubernetes::AddedPolicies policies = CHAMBER_TRY(
         kubernetes::update_added_policies(*api, inventory, kubernetes::policy_targets(inventory, team.components)));
     const Result<void> has_services = require_found(services, team.components, team.file);
-    const std::string lacking = has_services ? missing(team.components, inventory) : has_services.error().message();
+    const std::string lacking =
+        has_services ? missing(team.components, inventory, awaited) : has_services.error().message();
     if (lacking.empty() && !for_jobs) for_jobs = Deadline::in(kLoginJobs);
     if (lacking.empty() && (for_jobs->expired() || !awaits_login(team.components, inventory))) {
       CHAMBER_CHECK(complete_all(team, inventory, *api));
