@@ -1,4 +1,5 @@
 // `chamber run`: a scenario in a cell of its own, or in one that lives.
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <nlohmann/json.hpp>
@@ -42,7 +43,7 @@ Result<Stack> stack_of_cell(const RunOptions& options) {
   return stack_from_json(answer.at("stack"));
 }
 
-// Sets the --on that made the cell, and returns the values of --set that changed its charts.
+// Sets the --on that made the cell, and returns the values of --set that changed its charts. The run may repeat those.
 Result<std::vector<std::string>> take_substrate_of_cell(RunOptions& options) {
   const fs::path cell = CHAMBER_TRY(find_cell(options.common.runs, options.in));
   const std::optional<TeamPlatform> platform = CHAMBER_TRY(platform_in(cell));
@@ -51,6 +52,7 @@ Result<std::vector<std::string>> take_substrate_of_cell(RunOptions& options) {
   if (!platform || platform->is_built_in) return values;
   options.on = fs::proximate(platform->path).string();
   for (const std::string& value : platform->chart_values) values.push_back("values." + value);
+  std::erase_if(options.overrides, [&](const std::string& one) { return std::ranges::contains(values, one); });
   return values;
 }
 

@@ -14,6 +14,8 @@
 
 namespace chamber::matrix {
 
+inline constexpr double kKindSeconds = 90;  // in the estimate of a case on kind: its cluster comes first
+
 // One scenario in one environment and configuration.
 struct Fitted {
   std::string misfit;  // why it makes no sense there; empty when it does

@@ -20,7 +20,6 @@ using document::Mistakes;
 constexpr std::uint64_t kMostPlannable = 200'000;
 constexpr std::size_t kExamples = 3;
 constexpr std::string_view kVersionAxis = "version.";
-constexpr double kKindSeconds = 90;  // a cluster comes first
 constexpr double kKindMemoryMib = 1500;
 constexpr double kKindCores = 2;
 constexpr double kKindLimitSeconds = 600;

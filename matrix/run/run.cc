@@ -8,15 +8,16 @@
 
 #include "fixtures/platform/files/broken_files.h"
 #include "harness/base/clock.h"
-#include "harness/base/eventually.h"
+#include "harness/base/not_run.h"
 #include "harness/load/starvation_watch.h"
 #include "harness/process/error_json.h"
-#include "harness/process/run_folder.h"
+#include "matrix/run/case_folders.h"
 #include "matrix/run/child.h"
 #include "matrix/run/cpu_room.h"
 #include "matrix/run/journal.h"
 #include "matrix/run/outcome.h"
 #include "matrix/run/scheduler.h"
+#include "matrix/run/shared_cell.h"
 #include "matrix/run/violations.h"
 
 namespace chamber::matrix {
@@ -26,7 +27,6 @@ namespace fs = std::filesystem;
 
 constexpr Duration kLook = std::chrono::milliseconds(500);
 constexpr Duration kTurn = std::chrono::milliseconds(20);  // the most that an end goes unnoticed
-constexpr Duration kLeftAlone = std::chrono::minutes(2);   // until cells whose runner was killed have gone
 constexpr const char* kShared = "shared";                  // the folder of cells that cases share
 
 // One running of a case.
@@ -36,6 +36,7 @@ struct Running {
   std::string started;
   fs::path folder;
   Child child;
+  double prepared_s = 0;  // for how long it waited for a SharedCell
 };
 
 // Cases that run one after the other, beside other lanes. What they share is a cell that `host` keeps up.
@@ -44,6 +45,7 @@ struct Lane {
   std::size_t next = 0;  // of the job's cases
   std::optional<Child> host = {};
   fs::path cell = {};  // the folder of the shared one
+  Instant opened = now();
   bool is_up = false;
   std::optional<Running> running = {};
 };
@@ -63,7 +65,7 @@ class Runner {
     journal_ = std::make_unique<Journal>(CHAMBER_TRY(Journal::open(options_.folder, head, options_.resume)));
     mine_ = shard_cases(plan_, options_.shard, options_.of);
     started_ = wall_time_utc();
-    if (options_.resume) CHAMBER_CHECK(clean_up(options_.folder / kShared));
+    if (options_.resume) CHAMBER_CHECK(clean_up_runs(options_.folder / kShared));
     std::map<std::string, Job> shared;
     for (const std::size_t test : mine_) CHAMBER_CHECK(enlist(test, shared));
     for (const auto& [name, job] : shared) scheduler_.add(job);
@@ -74,7 +76,7 @@ class Runner {
       wait_for_something();
       end_what_must();
     }
-    CHAMBER_CHECK(clean_up(options_.folder / kShared));
+    CHAMBER_CHECK(clean_up_runs(options_.folder / kShared));
     if (interrupted_) CHAMBER_CHECK(journal_->interrupt());
     if (broken_files_) return std::unexpected(*broken_files_);
     return conclude();
@@ -93,7 +95,7 @@ class Runner {
       if (plan_.is_measurement) std::ranges::for_each(state.attempts, judge_as_measurement);
       state.begun = known->second.begun;
       state.interrupted = known->second.cut_short;
-      if (known->second.cut_short > 0) CHAMBER_CHECK(clean_up(folder_of(test)));
+      if (known->second.cut_short > 0) CHAMBER_CHECK(clean_up_runs(folder_of(test)));
     }
     if (survives_resume(state.attempts, plan_.retries)) {
       count(state);
@@ -103,9 +105,9 @@ class Runner {
     if (!why && options_.cannot) why = options_.cannot(test);
     if (why) {
       give_up(state, *why);
-    } else if (!test.shares) {
+    } else if (!test.shares && options_.shared == nullptr) {
       scheduler_.add(job_of(index));
-    } else if (const auto [job, is_first] = shared.try_emplace(*test.shares, job_of(index)); !is_first) {
+    } else if (const auto [job, is_first] = shared.try_emplace(test.shares.value_or(""), job_of(index)); !is_first) {
       job->second.add(job_of(index));
     }
     return {};
@@ -137,33 +139,7 @@ class Runner {
     ++failed_;
   }
 
-  // Below a folder of runs. Their processes died with the runner, by the kernel; what is left are files that the
-  // ledgers name.
-  static Result<void> clean_up(const fs::path& folder) {
-    if (!fs::exists(folder)) return {};
-    const Wait wait{.what = "the cells below " + folder.string() + " to have ended",
-                    .deadline = Deadline::in(kLeftAlone)};
-    const Result<void> gone = eventually(wait, [&]() -> Result<void> {
-      for (const RunEntry& entry : CHAMBER_TRY(list_runs(folder))) {
-        if (entry.state == RunState::kLive) {
-          return fail(ErrorKind::kUnavailable, "{} is in use", entry.path.string());
-        }
-      }
-      return {};
-    });
-    CHAMBER_CHECK(gone);
-    CHAMBER_TRY(reap(folder));
-    return {};
-  }
-
   [[nodiscard]] fs::path folder_of(const Case& test) const { return options_.folder / "cells" / test.id; }
-
-  static Result<void> make_folder(const fs::path& folder) {
-    std::error_code problem;
-    fs::create_directories(folder, problem);
-    if (problem) return fail(ErrorKind::kHarness, "creating {}: {}", folder.string(), problem.message());
-    return {};
-  }
 
   // A run begins its history when its servers are up.
   [[nodiscard]] bool has_cpu() const {
@@ -229,7 +205,7 @@ class Runner {
 
   Result<void> start_host(Lane& lane, const std::string& name) {
     const fs::path parent = options_.folder / kShared;
-    CHAMBER_CHECK(make_folder(parent));
+    CHAMBER_CHECK(make_case_folder(parent));
     int number = 1;
     do {
       lane.cell = parent / fmt::format("{}-{}", name, number++);
@@ -252,18 +228,42 @@ class Runner {
       return false;
     }
     const int attempt = ++state.begun;
-    CHAMBER_CHECK(make_folder(folder_of(test)));
+    CHAMBER_CHECK(make_case_folder(folder_of(test)));
+    const Instant began = now();
+    if (options_.shared != nullptr && !CHAMBER_TRY(prepare_shared_cell(lane, index))) return false;
     const fs::path folder = folder_of(test) / std::to_string(attempt);
     ChildOptions run{options_.runner, options_.environment, folder.string() + ".log", {}};
     run.arguments.append_range(test.arguments);
-    if (lane.host) run.arguments.insert(run.arguments.end(), {"--in", lane.cell.string()});
+    if (!lane.cell.empty()) run.arguments.insert(run.arguments.end(), {"--in", lane.cell.string()});
     run.arguments.insert(run.arguments.end(), {"--out", folder.string()});
     CHAMBER_CHECK(journal_->begin(test.id, attempt));
-    lane.running.emplace(Running{index, attempt, wall_time_utc(), folder, CHAMBER_TRY(Child::start(run))});
+    Child child = CHAMBER_TRY(Child::start(run));
+    lane.running.emplace(Running{index, attempt, wall_time_utc(), folder, std::move(child), seconds(now() - began)});
     most_ = std::max(most_, static_cast<int>(lanes_.size()));
     watcher_.began(test, attempt);
     look();
     return true;
+  }
+
+  // False when the case has ended without a run.
+  Result<bool> prepare_shared_cell(Lane& lane, std::size_t index) {
+    const Case& test = plan_.cases[index];
+    const auto cell = await_cell(*options_.shared, test, options_.folder / "cluster", [this] { look(); });
+    end_what_must();
+    if (cell) lane.cell = *cell;
+    if (cell || interrupted_) return !interrupted_;
+    if (const auto* const refusal = cell.error().cause<NotRun>()) {
+      give_up(states_[index], refusal->why);
+      watcher_.ended(result(index));
+      return false;
+    }
+    const fs::path folder = fs::path("cells") / test.id / std::to_string(states_[index].begun);
+    Attempt attempt = CHAMBER_TRY(attempt_without_cell(cell.error(), options_.folder / (folder.string() + ".log")));
+    attempt.number = states_[index].begun;
+    attempt.folder = folder.string();
+    CHAMBER_CHECK(journal_->begin(test.id, attempt.number));
+    CHAMBER_CHECK(note(index, std::move(attempt)));
+    return false;
   }
 
   // Until one of them ends, or it is time to see whether another has; and now and then to look at all of them.
@@ -311,11 +311,12 @@ class Runner {
     // Ended because the user wanted it: nothing was found out about the case.
     if (broken_files_ || (interrupted_ && child.asked_to_end() && !child.over_limit())) {
       ++state.interrupted;
-      return clean_up(folder_of(test));
+      return clean_up_runs(folder_of(test));
     }
     const auto limit = child.over_limit() ? std::optional(test.limit_s) : std::nullopt;
     const Ended ended{gone.folder, child.log(), exit, limit, test.is_broken(), plan_.is_measurement};
     Attempt attempt = attempt_of(ended);
+    if (options_.shared != nullptr) options_.shared->ended(attempt);
     // What a platform can't carry may be known only once it is installed. That is no attempt, and another is of no use.
     if (const auto why = why_not_run(ended); why && attempt.status == Status::kError) {
       give_up(state, *why);
@@ -324,11 +325,11 @@ class Runner {
     }
     attempt.number = gone.attempt;
     attempt.started = gone.started;
-    attempt.seconds = child.seconds_so_far();
+    attempt.seconds = gone.prepared_s + child.seconds_so_far();
     attempt.memory_mib = child.most().memory_mib;
     attempt.cpu_s = child.most().cpu_s;
     attempt.folder = fs::relative(gone.folder, options_.folder).string();
-    if (exit.signal != 0 || child.over_limit()) CHAMBER_CHECK(clean_up(folder_of(test)));
+    if (exit.signal != 0 || child.over_limit()) CHAMBER_CHECK(clean_up_runs(folder_of(test)));
     return note(gone.test, std::move(attempt));
   }
 
@@ -338,7 +339,7 @@ class Runner {
     for (; lane.next < lane.job.cases.size() && !stopping_; ++lane.next) {
       const std::size_t index = lane.job.cases[lane.next];
       const Case& test = plan_.cases[index];
-      CHAMBER_CHECK(make_folder(folder_of(test)));
+      CHAMBER_CHECK(make_case_folder(folder_of(test)));
       const int number = ++states_[index].begun;
       const fs::path folder = folder_of(test) / std::to_string(number);
       std::error_code problem;
@@ -405,7 +406,7 @@ class Runner {
     Progress progress{.done = done_, .total = mine_.size(), .failed = failed_};
     double longest = 0;
     for (const Lane& lane : lanes_) {
-      double so_far = lane.host ? lane.host->seconds_so_far() : 0;
+      double so_far = lane.host || options_.shared != nullptr ? seconds(now() - lane.opened) : 0;
       if (lane.running) {
         progress.running.push_back(
             {plan_.cases[lane.running->test].id, lane.running->attempt, lane.running->child.seconds_so_far()});
@@ -413,6 +414,7 @@ class Runner {
       }
       longest = std::max(longest, lane.job.cost.seconds - so_far);
     }
+    if (options_.shared != nullptr) progress.preparing = options_.shared->doing();
     progress.remaining_s = std::max(0.0, longest) + scheduler_.waiting_s();
     watcher_.look(progress);
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
 
 #include "matrix/plan/plan.h"
@@ -20,5 +21,11 @@ class SharedCell {
   // After each case that was started in it.
   virtual void ended(const Attempt& attempt) = 0;
 };
+
+// Prepares it, and calls `meanwhile` twice a second.
+Result<std::filesystem::path> await_cell(SharedCell& cell, const Case& test, const std::filesystem::path& parent,
+                                         const std::function<void()>& meanwhile);
+// Of a case whose cell could not be prepared. The whole error is written to `log`.
+Result<Attempt> attempt_without_cell(const Error& error, const std::filesystem::path& log);
 
 }  // namespace chamber::matrix
