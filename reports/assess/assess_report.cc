@@ -107,7 +107,13 @@ Assessment stored_assessment(const matrix::MatrixResult& result, const std::file
       std::erase_if(attempt.facts.setup.differences, [](const SetupDifference& one) { return !one.warning.empty(); });
     }
   }
-  return {outcomes_of(result, folder), what_was_tested(cases), result};
+  Assessment all{outcomes_of(result, folder), what_was_tested(cases), result};
+  for (const FailureOutcome& outcome : all.outcomes) {
+    for (const std::string& line : outcome.not_tested) {
+      if (!std::ranges::contains(all.not_tested, line)) all.not_tested.push_back(line);
+    }
+  }
+  return all;
 }
 
 std::string cause_text(const AssessFinding& finding, const Assessment& all) {

@@ -12,6 +12,7 @@
 #include "reports/answer/data_loss.h"
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
+#include "reports/assess/alert_findings.h"
 #include "reports/assess/finding_cause.h"
 #include "reports/format/figures.h"
 #include "reports/outage/parts.h"
@@ -83,18 +84,11 @@ class RunAssessor {
     outcome_.is_lower_bound = down.is_lower_bound();
     outcome_.loss_is_lower_bound = down.loss_is_lower_bound();
     if (outage_ != nullptr) outcome_.parts = outage_->parts;
-    if (report_.alert_rules.empty() || report_.timeline.faults.empty()) return;
-    // An alert that fired before the failure says nothing about it.
-    const double from_s = report_.timeline.faults.front().start_s;
-    std::map<double, std::string> fired;
-    for (const AlertRuleTimeline& rule : report_.alert_rules) {
-      for (const AlertRuleTimeline::Span& span : rule.spans) {
-        if (span.state == "firing" && span.from_s >= from_s) fired.emplace(span.from_s - from_s, rule.name);
-      }
-    }
-    is_unnoticed_ = outage_ != nullptr && (fired.empty() || from_s + fired.begin()->first > outage_->end_s);
-    outcome_.alert =
-        fired.empty() ? "none" : fmt::format("{}, after {}", fired.begin()->second, seconds_text(fired.begin()->first));
+    alerts_ = judge_alerts(report_, outage_);
+    outcome_.alert = alerts_.first;
+    outcome_.not_tested = alerts_.not_tested;
+    if (!alerts_.unscraped.empty())
+      outcome_.findings.emplace_back(FindingKind::kNoAlert, outcome_.failure, alerts_.unscraped);
   }
 
   // Null if nothing explains it.
@@ -159,11 +153,11 @@ class RunAssessor {
   void add_outage() {
     const double length_s = outage_->length_s();
     const std::string length = (outcome_.is_lower_bound ? "at least " : "") + seconds_text(length_s);
-    if (is_unnoticed_ && length_s >= kLeastAlertedS) {
+    if (alerts_.is_unnoticed && length_s >= kLeastAlertedS) {
       add_sentence(add(FindingKind::kNoAlert, length_s,
                        fmt::format("No alert fired while clients were not served, for {}.", length))
                        .text,
-                   missing_series_note(report_.alert_rules));
+                   alerts_.note);
     }
     if (stayed_down_ || length_s < kLeastOutageS ||
         std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
@@ -179,8 +173,8 @@ class RunAssessor {
   FailureOutcome& outcome_;
   const WorkloadTimeline* workload_;
   const OutageSpan* outage_ = nullptr;
-  bool is_unnoticed_ = false;  // there are rules, and none fired before the outage had ended
-  bool stayed_down_ = false;   // `self_heals` failed
+  AlertJudgement alerts_;
+  bool stayed_down_ = false;  // `self_heals` failed
 };
 
 bool is_grave(const AssessFinding& finding) {

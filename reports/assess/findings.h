@@ -47,7 +47,8 @@ struct FailureOutcome {
   std::map<std::string, std::string> settings = {};  // of its plan
   std::vector<OutagePart> parts = {};                // of its longest outage
   bool loss_is_lower_bound = false;
-  ClientPath path = {};  // of its load
+  ClientPath path = {};                      // of its load
+  std::vector<std::string> not_tested = {};  // the alerts that it could not test
 
   // "at least 31 s", "no verdict"
   [[nodiscard]] std::string down_text() const;
