@@ -216,8 +216,11 @@ class Drain final : public Cordon {
   Result<void> ask() override {
     for (const std::string& host : cordoned()) {
       for (const std::string& node : CHAMBER_TRY(hosts().nodes_on(host))) {
-        CHAMBER_CHECK(take(node));
         const std::string component = component_of(node);
+        // Its volume ties the cell's Prometheus to this Kubernetes node, so it would miss the drain that it is to see.
+        const bool is_watching = component == "metrics";  // house: it stands for the team's monitoring
+        if (is_watching && !std::ranges::contains(request_.targets, node)) continue;
+        CHAMBER_CHECK(take(node));
         if (!may_go_.contains(component)) may_go_[component] = CHAMBER_TRY(pods().may_go(node));
       }
     }
