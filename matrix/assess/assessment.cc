@@ -2,12 +2,14 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <ranges>
 
 #include "harness/base/text.h"
 #include "harness/cell/substrates.h"
 #include "harness/cell/target_list.h"
 #include "harness/document/json_value.h"
+#include "harness/document/parse.h"
 #include "matrix/plan/stack_overrides.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -65,6 +67,28 @@ void add_monitor(const StackSetup& setup, Axes& axes) {
   axes.vary["stack." + monitor->first] = {{settings.dump(), monitor->second.source}};
 }
 
+constexpr const char* kDatabase = "postgres";  // house: chamber's own set-up of it is safer than upstream's
+
+// A Patroni file has Patroni's defaults for the keys that it lacks. Without one, they become settings.
+void add_defaults_of_patroni(const StackSetup& setup, Environment& environment) {
+  if (setup.own_files.file("patroni") != nullptr) return;
+  document::Mistakes none;
+  const auto assign = [&](const std::string& text) {
+    document::apply_override(environment.settings, kDatabase + text, none, {},
+                             document::Source::said("Patroni's defaults"));
+  };
+  if (environment.settings.kind != document::Node::Kind::kMap) environment.settings = document::Node::map({});
+  const document::Node* const own = environment.settings.find(kDatabase);
+  const document::Json written =
+      own == nullptr ? document::Json::object() : document::any_json().read(*own, none).value_or(document::Json());
+  if (!written.is_object()) assign(fmt::format("={{nodes: {}}}", written.dump()));
+  const std::string config = written.contains("patroni_config") ? written.at("patroni_config").dump() : "";
+  if (!written.contains("replication") && !written.contains("failover_quorum") && !config.contains("synchronous_"))
+    assign(".replication=asynchronous");
+  if (!written.contains("rewind") && !written.contains("manager") && !config.contains("use_pg_rewind"))
+    assign(".rewind=false");
+}
+
 }  // namespace
 
 std::vector<std::string> fit_to_nodes(const std::string& name, const language::Scenario& failure,
@@ -106,15 +130,43 @@ Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& so
   // A figure from short timeouts would be taken for production's.
   const Located<std::string> tuning = CHAMBER_TRY(language::users_tuning());
   if (!environment.tuning && *tuning == language::kUpstream && !names_platform(request.on)) environment.tuning = tuning;
+  if (!names_platform(request.on)) add_defaults_of_patroni(setup, environment);
   environments.configurations.try_emplace(*matrix.axes.configuration.front());
   Plan plan = CHAMBER_TRY(make_plan(matrix, {environments, sources.catalogue, sources.vocabulary,
                                              sources.why_not_on_platform, sources.why_no_real_server}));
   for (Case& test : plan.cases) {
     test.estimate.seconds += kOutageS;
     // add_monitor() has applied the monitor's settings.
-    std::erase_if(test.overridden, [](const OverriddenSetting& one) { return one.path == kMonitor; });
+    std::erase_if(test.overridden, [&](const OverriddenSetting& one) {
+      return one.path == kMonitor || (one.path == kDatabase && request.environment.settings.find(kDatabase) == nullptr);
+    });
   }
   return plan;
+}
+
+void hasten_first_finding(Plan& plan) {
+  auto deaths = plan.cases | std::views::filter([](const Case& test) { return test.values.back().ends_with("-dies"); });
+  const auto quickest = std::ranges::min_element(deaths, {}, [](const Case& test) { return test.estimate.seconds; });
+  if (quickest != deaths.end()) quickest->priority = 1;
+}
+
+Result<std::map<std::string, std::vector<std::string>>> own_overrides(const AssessRequest& request, const Plan& plan,
+                                                                      const language::Catalogue& catalogue) {
+  const StackSetup setup = CHAMBER_TRY(setup_of(request));
+  const language::Reader reader(language::standard_vocabulary());
+  std::map<std::string, std::vector<std::string>> all;
+  for (const Case& test : plan.cases) {
+    const std::string& scenario = test.values.back();
+    const auto read = CHAMBER_TRY(language::read_scenario(CHAMBER_TRY(catalogue.request(scenario)), reader));
+    std::vector<std::string> given = stack_overrides(read.scenario.stack, setup, reader.vocabulary()).arguments;
+    given.push_back(fmt::format("stack.tuning={}", language::kUpstream));  // a team's own scenario has that anyway
+    std::vector<std::string>& own = all[scenario.substr(kAssessFamily.size())];
+    for (const auto& [option, value] : test.arguments | std::views::pairwise) {
+      const bool is_name = value.starts_with("hosts=") || value.starts_with("units=");
+      if (option == "--set" && !is_name && !std::ranges::contains(given, value)) own.push_back(value);
+    }
+  }
+  return all;
 }
 
 Result<std::map<std::string, std::string>> places_of_settings(const AssessRequest& request) {

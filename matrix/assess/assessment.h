@@ -24,6 +24,13 @@ struct AssessRequest {
 // `sources` need no environments.
 [[nodiscard]] Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& sources);
 
+// Starts the quickest failure that has an outage first, so that a finding comes early. The longest follow it.
+void hasten_first_finding(Plan& plan);
+
+// By failure, the overrides of its case that the environment alone would not give it.
+[[nodiscard]] Result<std::map<std::string, std::vector<std::string>>> own_overrides(
+    const AssessRequest& request, const Plan& plan, const language::Catalogue& catalogue);
+
 // Where the environment has a setting such as "stack.postgres.ttl": "own/patroni.yml:9:5". Empty if it has not.
 [[nodiscard]] Result<std::map<std::string, std::string>> places_of_settings(const AssessRequest& request);
 

@@ -218,6 +218,7 @@ int run_command_line(CLI::App& app, Arguments& arguments, const std::vector<std:
     return report_usage(app, problem);
   }
   if (app.got_subcommand("help")) return print_help(app, arguments.words);
+  chamber::leave_project_for_files(arguments.matrix.assess);
   if (!arguments.common.runs.empty()) chamber::note_run_folders(arguments.common.runs);
   for (const std::string& warning : chamber::usage_warnings(app)) fmt::print(stderr, "warning: {}\n", warning);
   if (!app.got_subcommand("results")) chamber::warn_of_release_without_store(arguments.common);

@@ -1,15 +1,18 @@
 // `chamber assess`: the standard failures as a matrix, and a further small matrix for each fix that it tries.
 #include <unistd.h>
 
+#include <cstdio>
+
 #include "harness/cell/substrates.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/matrix/assess_input.h"
+#include "harness/cli/matrix/assess_needs.h"
 #include "harness/cli/matrix/matrix_commands.h"
 #include "harness/cli/matrix/matrix_needs.h"
 #include "harness/cli/matrix/try_fixes.h"
 #include "harness/session/stand_in_consent.h"
 #include "harness/session/wire_format.h"
 #include "matrix/assess/assessment.h"
-#include "matrix/environments/choice.h"
 #include "matrix/plan/print.h"
 #include "reports/assess/assess_report.h"
 #include "reports/format/escape.h"
@@ -25,75 +28,76 @@ class Assessor {
       : options_(std::move(options)), catalogue_(catalogue) {}
 
   Result<int> run() {
-    const matrix::Environments environments = CHAMBER_TRY(matrix::all_environments());
-    request_.on = options_.measure.on;
-    request_.environment_name =
-        CHAMBER_TRY(matrix::environment_name(environments, options_.common.environment, request_.on));
-    request_.environment = environments.environments.at(request_.environment_name);
+    request_ = CHAMBER_TRY(input_.read(options_));
+    options_.assess.staggers = request_.on == kLocal;
     matrix::Plan plan = CHAMBER_TRY(plan_of(request_));
     if (attaches_to_platform(plan))
       return fail(ErrorKind::kInput, "assess needs cells; use --on local, kind or a platform file");
-    for (const std::string& pattern : in_family(options_.only)) {
-      const auto is_it = [&](const matrix::Case& test) { return matrix::fits_pattern(pattern, test.values.back()); };
-      if (std::ranges::none_of(plan.cases, is_it))
-        return fail(ErrorKind::kInput, "--only {}: no failure that fits has this name; --plan-only lists them",
-                    pattern);
-    }
-    if (!options_.only.empty()) CHAMBER_CHECK(matrix::keep_only(plan, {{"scenario", in_family(options_.only)}}));
+    CHAMBER_CHECK(keep_selected_failures(plan, options_.only));
     if (plan.cases.empty())
       return fail(ErrorKind::kInput, "no standard failure fits; `chamber doctor --on {}` says why", request_.on);
+    CHAMBER_CHECK(prepare_machine(plan, catalogue_, options_, targets_));
+    if (request_.on == kLocal) matrix::hasten_first_finding(plan);
     if (options_.plan_only) {
       fmt::print("{}", options_.common.json ? matrix::to_json(plan).dump(2) + "\n" : matrix::plan_table(plan));
       return 0;
     }
-    const RanMatrix ran = CHAMBER_TRY(run_planned(plan, options_));
+    NextCommands commands = CHAMBER_TRY(input_.commands(request_, plan, catalogue_, options_));
+    MatrixOptions with_findings = options_;
+    with_findings.assess.findings_of = findings_of_case;
+    const RanMatrix ran = CHAMBER_TRY(run_planned(plan, with_findings));
+    commands.resume = resume_command(options_, ran.folder);
     Assessment assessment = CHAMBER_TRY(assessment_of(ran));
+    assessment.commands = std::move(commands);
     CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     if (options_.tries_fixes && !ran.result.interrupted) {
       CHAMBER_CHECK(
           try_fixes(assessment, {request_, options_, [this](const auto& one) { return plan_of(one); }, ran.folder}));
       CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     }
-    if (options_.common.json) {
-      fmt::print("{}", render_assessment_json(assessment));
-    } else {
-      fmt::print("{}report: {}\n", to_terminal(assessment_document(assessment, true), {isatty(STDOUT_FILENO) != 0}),
-                 (ran.folder / "assess.html").string());
-    }
-    if (!interrupted()) return ran.result.exit_code();
-    fmt::print(stderr, "interrupted; --out {} --resume goes on\n", ran.folder.string());
-    return exit_code_of(ErrorKind::kInterrupted);
+    print(assessment, ran.folder);
+    return interrupted() ? exit_code_of(ErrorKind::kInterrupted) : ran.result.exit_code();
   }
 
  private:
-  static std::vector<std::string> in_family(std::vector<std::string> patterns) {
-    for (std::string& one : patterns) {
-      if (!one.contains('/')) one.insert(0, matrix::kAssessFamily);
+  static std::vector<std::string> findings_of_case(const matrix::CaseResult& test,
+                                                   const std::filesystem::path& folder) {
+    const matrix::MatrixResult alone{.matrix = "", .about = "", .digest = "", .cases = {test}};
+    std::vector<std::string> lines;
+    for (const AssessFinding& finding : ranked_findings(outcomes_of(alone, folder))) lines.push_back(finding.text);
+    return lines;
+  }
+
+  void print(const Assessment& all, const std::filesystem::path& folder) const {
+    if (options_.common.json) {
+      fmt::print("{}", render_assessment_json(all));
+    } else {
+      fmt::print("{}report: {}\n", to_terminal(assessment_document(all, true), {isatty(STDOUT_FILENO) != 0}),
+                 (folder / "assess.html").string());
+      if (!all.commands.save.empty()) {
+        fmt::print("To save this as {}:\n  {}\n", names_platform(request_.on) ? "a platform file" : "an environment",
+                   escape_terminal(all.commands.save));
+      }
     }
-    return patterns;
+    if (!interrupted()) return;
+    std::fflush(stdout);
+    fmt::print(stderr, "The assessment was interrupted. To go on:\n  {}{}{}\n", escape_terminal(all.commands.resume),
+               options_.tries_fixes ? " --try-fixes" : "", options_.common.json ? " --json" : "");
   }
 
   Result<matrix::Plan> plan_of(const matrix::AssessRequest& request) {
     const auto why_not = [this](const std::string& platform, const language::Plan& scenario) {
       return why_not_on_platform(platform, scenario, targets_);
     };
-    return matrix::plan_assessment(request, {{},
-                                             catalogue_,
-                                             language::standard_vocabulary(),
-                                             why_not,
-                                             CHAMBER_TRY(real_server_check(options_.common.servers))});
+    // A missing server whose file was named is fetched, and its failures are not left out.
+    auto no_server = CHAMBER_TRY(real_server_check(options_.common.servers));
+    if (!options_.assess.named.empty() && !request.environment.files.empty()) no_server = {};
+    return matrix::plan_assessment(request, {{}, catalogue_, language::standard_vocabulary(), why_not, no_server});
   }
 
   Result<Assessment> assessment_of(const RanMatrix& ran) const {
     Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result};
-    for (const matrix::LeftOut& group : ran.result.left_out) all.not_tested.push_back(group.text());
-    // A setting that no failure took.
-    for (const std::string& line :
-         ran.result.cases.empty() ? std::vector<std::string>() : ran.result.cases[0].overridden) {
-      const auto has_it = [&](const matrix::CaseResult& test) { return std::ranges::contains(test.overridden, line); };
-      if (std::ranges::all_of(ran.result.cases, has_it)) all.not_tested.push_back(line);
-    }
-    if (ran.result.of > 1) all.not_tested.push_back(fmt::format("the failures outside shard {}", options_.shard));
+    all.not_tested = not_tested_in(ran.result, catalogue_);
     all.fixes = CHAMBER_TRY(fixes_that_apply(all, request_));
     all.places = CHAMBER_TRY(matrix::places_of_settings(request_));
     for (const auto& [kind, files] : request_.environment.files) {
@@ -107,6 +111,7 @@ class Assessor {
 
   MatrixOptions options_;
   const language::Catalogue& catalogue_;
+  AssessInput input_;
   matrix::AssessRequest request_;
   Targets targets_;
 };

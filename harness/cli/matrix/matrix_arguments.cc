@@ -65,6 +65,16 @@ void add_measure_command(CLI::App& app, MatrixOptions& options) {
 
 void add_assess_command(CLI::App& app, MatrixOptions& options) {
   CLI::App* const assess = app.add_subcommand("assess", "Run the standard failures, and rank what they break");
+  CLI::Option* const named =
+      assess
+          ->add_option("file", options.assess.named,
+                       "Your servers' configuration files, directories of them, or a Flux, Argo CD or Helm repository "
+                       "(default: the project's environment)")
+          ->type_name("FILE");
+  assess->add_flag("--example", options.assess.is_example, "Assess the example files, which have known weaknesses")
+      ->excludes(named);
+  assess->add_option("--charts", options.assess.charts, "With a repository: a directory with copies of remote charts")
+      ->type_name("FOLDER");
   assess->add_option("--on", options.measure.on, "Where the nodes run: local, kind or a platform file")
       ->type_name("SUBSTRATE")
       ->capture_default_str();

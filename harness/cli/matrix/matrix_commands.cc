@@ -374,7 +374,7 @@ Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& opt
   const ShardOf shard = CHAMBER_TRY(shard_of(options.shard));
   const auto catalogue = CHAMBER_TRY(language::Catalogue::open());
   const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, made.matrix) : options.out);
-  CHAMBER_CHECK(check_output_directory(out, matrix::holds_journal));
+  if (!options.assess.has_checked_out) CHAMBER_CHECK(check_output_directory(out, matrix::holds_journal));
   if (options.resume) CHAMBER_CHECK(require_same_plan(out, made));
   const language::Vocabulary& vocabulary = language::standard_vocabulary();
   const matrix::ScenarioDigests digests(catalogue, vocabulary);
@@ -405,8 +405,11 @@ Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& opt
   }
   running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
   running.interrupted = [] { return interrupted(); };
+  running.staggers = options.assess.staggers;
   print_setups(made, catalogue, options.common);
   MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
+  if (options.assess.findings_of)
+    view.show_findings([&](const matrix::CaseResult& test) { return options.assess.findings_of(test, out); });
   matrix::MatrixResult result = CHAMBER_TRY(matrix::run(made, running, view));
   CHAMBER_CHECK(write_whole(out / kPlanFile, matrix::to_json(made).dump(1)));
   CHAMBER_CHECK(costs.save(costs_file));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -25,6 +26,21 @@ struct MatrixJobOptions {
   bool print = false;
 };
 
+struct AssessOptions {
+  std::vector<std::filesystem::path> named = {};  // files and directories
+  bool is_example = false;
+  std::filesystem::path charts = {};
+  std::filesystem::path project = {};  // in which `chamber init` would save them
+  bool has_checked_out = false;        // the output directory has the platform file already
+  bool staggers = false;               // see matrix::RunOptions
+  // The lines to print when a case has ended. It gets the matrix's directory too.
+  std::function<std::vector<std::string>(const matrix::CaseResult&, const std::filesystem::path&)> findings_of = {};
+};
+
+// Named files are assessed without the project of the current directory, also by the child processes. Call it before
+// anything reads the project, and before there are threads.
+void leave_project_for_files(AssessOptions& options);
+
 struct MatrixOptions {
   CommonOptions common;
   std::string matrix;            // a name below matrix/, a path to a .yaml file, or to a saved plan (.json)
@@ -45,6 +61,7 @@ struct MatrixOptions {
   std::vector<std::filesystem::path> in;  // merge: folders of shards
   MatrixJobOptions job = {};
   matrix::MeasureRequest measure = {};
+  AssessOptions assess = {};
   bool plan_only = false;                       // measure, assess
   bool tries_fixes = false;                     // assess
   std::shared_ptr<AssessCluster> cluster = {};  // assess on a platform file: every case runs in it

@@ -7,6 +7,7 @@
 #include "fixtures/substrates/attach/attach_file.h"
 #include "harness/base/not_run.h"
 #include "harness/session/client/fill_cell.h"
+#include "harness/session/machine_limits.h"
 #include "harness/session/typed.h"
 #include "scenarios/language/plan.h"
 #include "scenarios/language/times/limit_scope.h"
@@ -74,6 +75,33 @@ Result<void> can_carry(const matrix::Case& test, const language::Catalogue& cata
   CHAMBER_CHECK(target.require_possible(asked.plan));
   CHAMBER_CHECK(target.require_real_servers(asked.plan, common.servers));
   return target.require_machine(CHAMBER_TRY(target.stack_for(asked.plan)), common.servers);
+}
+
+Result<CaseNeeds> needs_of_case(const matrix::Case& test, const language::Catalogue& catalogue,
+                                const CommonOptions& common, Targets& targets) {
+  const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
+  const Target& target = *CHAMBER_TRY(target_of(asked.on, asked.plan, targets));
+  CaseNeeds needs;
+  needs.why_no_fault = CHAMBER_TRY(why_machine_cannot_run(asked.plan, target.machine()));
+  for (const language::ResolvedComponent& component : asked.plan.stack.components) {
+    if (!names_platform(asked.on)) needs.nodes[*component.engine] += *component.nodes;
+  }
+  const Stack stack = CHAMBER_TRY(target.stack_for(asked.plan));
+  if (target.substrate().has(Capability::kPods)) {
+    needs.missing_servers = CHAMBER_TRY(target.servers_for_pods(stack));
+  } else {
+    for (const ServerNeed& need : stack.servers()) {
+      for (const std::string& name : need.names) needs.missing_servers.push_back(stack.server(name));
+    }
+  }
+  const auto known = CHAMBER_TRY(servers::Catalogue::open());
+  servers::Surroundings surroundings = servers::Surroundings::of_process();
+  surroundings.given = common.servers;
+  std::erase_if(needs.missing_servers, [&](const std::string& name) {
+    const auto entry = known.find(name);
+    return (entry && servers::is_given(*entry, surroundings)) || servers::locate(known, name, surroundings).ok();
+  });
+  return needs;
 }
 
 Result<std::vector<std::string>> case_warnings(const matrix::Case& test, const language::Catalogue& catalogue) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -19,6 +20,14 @@ using Targets = std::map<std::string, Target>;
 // The error with which `chamber run` would refuse the case on this machine.
 Result<void> can_carry(const matrix::Case& test, const language::Catalogue& catalogue, const CommonOptions& common,
                        Targets& targets);
+
+struct CaseNeeds {
+  std::map<std::string, std::int64_t> nodes = {};  // by server; empty on a team's platform
+  std::vector<std::string> missing_servers = {};
+  std::string why_no_fault = {};  // why this machine cannot inject one of its faults; empty when it can
+};
+[[nodiscard]] Result<CaseNeeds> needs_of_case(const matrix::Case& test, const language::Catalogue& catalogue,
+                                              const CommonOptions& common, Targets& targets);
 
 // The warnings that `chamber run` would print for the case. kInput for a version that no machine can run.
 [[nodiscard]] Result<std::vector<std::string>> case_warnings(const matrix::Case& test,

@@ -96,6 +96,9 @@ void MatrixView::ended(const matrix::CaseResult& test) {
   const bool colours = style_ == ProgressStyle::kTerminal;
   line(fmt::format("{}{:13}{} {} ({}){}", colours ? colour(test.status) : "", word, colours ? "\x1b[0m" : "",
                    names_.of(test.id), seconds_text(test.seconds()), why));
+  if (!findings_of_ || style_ == ProgressStyle::kQuiet) return;
+  for (const std::string& finding : findings_of_(test))
+    line(fmt::format("{:13} {}", "  finding", escape_terminal(finding)));
 }
 
 void MatrixView::note(const std::string& text) {

@@ -2,7 +2,9 @@
 // it is and when it will about be done; elsewhere one plain line an event.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <vector>
 
 #include "harness/base/clock.h"
 #include "harness/session/progress.h"
@@ -18,6 +20,10 @@ class MatrixView : public matrix::JobWatcher {
   MatrixView(const MatrixView&) = delete;
   MatrixView& operator=(const MatrixView&) = delete;
 
+  using FindingsOf = std::function<std::vector<std::string>(const matrix::CaseResult&)>;
+  // Each case that ends is followed by its findings.
+  void show_findings(FindingsOf findings_of) { findings_of_ = std::move(findings_of); }
+
   void began(const matrix::Case& test, int attempt) override;
   void retried(const matrix::Case& test, const matrix::Attempt& attempt) override;
   void ended(const matrix::CaseResult& test) override;
@@ -32,6 +38,7 @@ class MatrixView : public matrix::JobWatcher {
   ProgressStyle style_;
   CaseNames names_;
   Instant begin_;
+  FindingsOf findings_of_;
   matrix::Progress progress_;
   std::size_t ended_ = 0;
   std::size_t lines_ = 0;  // that are drawn below
