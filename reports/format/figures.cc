@@ -93,7 +93,8 @@ std::string losses_text(const std::vector<Loss>& losses) {
     const bool is_within = loss.limit_s && loss.length_s <= *loss.limit_s;
     text += fmt::format(
         "{} ({}{}) {}", text.empty() ? plural(loss.count, "acknowledged write") : ", and " + count_text(loss.count),
-        seconds_text(loss.length_s), is_within ? ", within the RPO of " + seconds_text(*loss.limit_s) : "",
+        (loss.at_least ? "at least " : "") + seconds_text(loss.length_s),
+        is_within ? ", within the RPO of " + seconds_text(*loss.limit_s) : "",
         loss.cause.empty() ? "without a fault"
                            : fmt::format("to {}\"{}\"", loss.is_restore ? "the restore " : "", loss.cause));
   }

@@ -83,6 +83,40 @@ std::string why_unsafe(const CaseResult& test) {
   return "";
 }
 
+std::string lower_bound_miss(const Downtime& down) {
+  return fmt::format("{}: down for at least {}, because {}", down.workload, seconds_text(down.seconds),
+                     down.at_least_because.empty() ? "the load ended first" : down.at_least_because);
+}
+
+// An entry for each budget of the run, and with `at_most` for each workload too. It is empty if the outage met it.
+std::vector<std::string> misses_of_outages(const GateRule& rule, const matrix::Facts& facts) {
+  std::vector<std::string> all;
+  for (const matrix::BudgetSeen& budget : facts.budgets) {
+    const CheckName name(budget.name);
+    if (name.word != "outage" || !wanted(rule, name.subject)) continue;
+    const auto down = std::ranges::find(facts.downtimes, name.subject, &Downtime::workload);
+    std::string& miss = all.emplace_back();
+    if (!budget.kept) {
+      miss = fmt::format("{}: {}, at most {}{}", budget.name, quantity_text(budget.observed, budget.unit),
+                         quantity_text(budget.limit, budget.unit),
+                         budget.observed <= budget.limit ? ", as far as it was measured" : "");
+    } else if (!rule.limit && budget.observed > 0 && down != facts.downtimes.end() && down->is_lower_bound()) {
+      miss = lower_bound_miss(*down);
+    }
+  }
+  for (const Downtime& down : facts.downtimes) {
+    if (!rule.limit || !wanted(rule, down.workload)) continue;
+    std::string& miss = all.emplace_back();
+    if (down.is_lower_bound()) {
+      miss = lower_bound_miss(down);
+    } else if (down.seconds > seconds(**rule.limit)) {
+      miss = fmt::format("{}: down for {}, at most {}", down.workload, seconds_text(down.seconds),
+                         seconds_text(seconds(**rule.limit)));
+    }
+  }
+  return all;
+}
+
 RuleFinding finding_of(std::vector<Offender> offenders, std::string_view what_they_did) {
   return {.holds = offenders.empty(),
           .evidence = fmt::format("{} {}", plural(offenders.size(), "case"), what_they_did),
@@ -247,23 +281,19 @@ RuleFinding latency(const GateRule& rule, const Cases& cases, const Surroundings
   return finding;
 }
 
-RuleFinding outages(const GateRule&, const Cases& cases, const Surroundings&) {
+RuleFinding outages(const GateRule& rule, const Cases& cases, const Surroundings&) {
   RuleFinding finding;
   std::uint64_t measured = 0;
   std::uint64_t known = 0;
   for (const Measurement& one : measurements_of(cases)) {
-    for (const matrix::BudgetSeen& budget : one.attempt.facts.budgets) {
-      if (CheckName(budget.name).word != "outage") continue;
+    for (const std::string& miss : misses_of_outages(rule, one.attempt.facts)) {
       ++measured;
-      if (budget.kept) continue;
+      if (miss.empty()) continue;
       if (one.attempt.status == Status::kKnownDefect) {
         ++known;
-        continue;
+      } else {
+        finding.offenders.push_back(one.offender(miss));
       }
-      const bool within = budget.observed <= budget.limit;
-      finding.offenders.push_back(one.offender(
-          fmt::format("{}: {}, at most {}{}", budget.name, quantity_text(budget.observed, budget.unit),
-                      quantity_text(budget.limit, budget.unit), within ? ", as far as it was measured" : "")));
     }
   }
   finding.holds = measured > 0 && finding.offenders.empty();
@@ -291,6 +321,7 @@ std::optional<double> data_loss_s(const matrix::Facts& facts, const Downtime& do
 RuleFinding rpo(const GateRule& rule, const Cases& cases, const Surroundings&) {
   RuleFinding finding;
   double worst_s = 0;
+  bool is_bound = false;
   std::uint64_t measured = 0;
   for (const Measurement& one : measurements_of(cases)) {
     for (const Downtime& downtime : one.attempt.facts.downtimes) {
@@ -305,12 +336,19 @@ RuleFinding rpo(const GateRule& rule, const Cases& cases, const Surroundings&) {
       }
       ++measured;
       worst_s = std::max(worst_s, *lost_s);
-      if (*lost_s > seconds(**rule.limit))
+      if (downtime.loss_is_lower_bound()) {
+        is_bound = true;
+        finding.offenders.push_back(
+            one.offender(fmt::format("{}: lost at least {}, which is all the lag that chamber injected",
+                                     downtime.workload, seconds_text(*lost_s))));
+      } else if (*lost_s > seconds(**rule.limit)) {
         finding.offenders.push_back(one.offender(fmt::format("{}: lost {}", downtime.workload, seconds_text(*lost_s))));
+      }
     }
   }
   finding.holds = measured > 0 && finding.offenders.empty();
-  const std::string worst = worst_s == 0 ? "no loss" : "worst loss " + seconds_text(worst_s);
+  const std::string worst =
+      worst_s == 0 ? "no loss" : fmt::format("worst loss {}{}", is_bound ? "at least " : "", seconds_text(worst_s));
   finding.evidence = measured == 0 ? "no data loss was measured or ruled out"
                                    : fmt::format("{} in {}", worst, plural(measured, "measurement"));
   return finding;

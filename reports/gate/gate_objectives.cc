@@ -53,16 +53,17 @@ class TimeObjectives {
       const auto& [scenario, workload, limit_s] = key;
       const TimeMeasured worst = std::ranges::max(
           runs, {}, [](const TimeMeasured& one) { return std::pair(!one.seconds, one.seconds.value_or(0)); });
+      const bool is_bound = std::ranges::any_of(runs, &TimeMeasured::is_lower_bound);
       const std::vector<double> before = previous_values(evidence, scenario, figure_ + workload);
-      all.push_back({.kind = kind_,
-                     .scenario = scenario,
-                     .workload = workload,
-                     .objective = limit_s ? "at most " + seconds_text(*limit_s) : "",
-                     .measured = worst.seconds ? (worst.is_lower_bound ? "at least " : "") + time_text(*worst.seconds)
-                                               : "not measured",
-                     .previous = before.empty() ? "" : time_text(std::ranges::max(before)),
-                     .met = limit_s ? std::optional(std::ranges::all_of(runs, &TimeMeasured::is_met)) : std::nullopt,
-                     .runs = runs.size()});
+      all.push_back(
+          {.kind = kind_,
+           .scenario = scenario,
+           .workload = workload,
+           .objective = limit_s ? "at most " + seconds_text(*limit_s) : "",
+           .measured = worst.seconds ? (is_bound ? "at least " : "") + time_text(*worst.seconds) : "not measured",
+           .previous = before.empty() ? "" : time_text(std::ranges::max(before)),
+           .met = limit_s ? std::optional(std::ranges::all_of(runs, &TimeMeasured::is_met)) : std::nullopt,
+           .runs = runs.size()});
       for (const TimeMeasured& run : runs) {
         const matrix::Facts& facts = run.test->telling()->facts;
         all.back().about = facts.about;
@@ -80,17 +81,33 @@ class TimeObjectives {
   std::map<std::tuple<std::string, std::string, std::optional<double>>, std::vector<TimeMeasured>> runs_;
 };
 
+std::optional<double> stricter(std::optional<double> one, std::optional<double> other) {
+  return one && other ? std::min(one, other) : std::max(one, other);
+}
+
+std::optional<double> limit_of_gate(const Gate& gate, std::string_view kind, const matrix::CaseResult& test,
+                                    const std::string& workload) {
+  std::optional<double> limit_s;
+  for (const GateRule& rule : gate.rules) {
+    if (*rule.kind == kind && rule.limit && rule_covers(rule, test, workload))
+      limit_s = stricter(limit_s, seconds(**rule.limit));
+  }
+  return limit_s;
+}
+
+void add_rto(const Gate& gate, const matrix::CaseResult& test, const Downtime& down, TimeObjectives& rto) {
+  const std::optional<double> of_gate = limit_of_gate(gate, "outages", test, down.workload);
+  const std::optional<double> limit_s = stricter(of_gate, down.limit_s);
+  const bool is_met = (!down.limit_s || down.met_limit) && (!of_gate || down.seconds <= *of_gate);
+  if (limit_s || down.seconds > 0)
+    rto.add(test, down.workload,
+            {down.seconds, limit_s, limit_s && is_met && !down.is_lower_bound(), down.is_lower_bound()});
+}
+
 // A row for each limit. That of a loss is the strictest of the gate's and its own.
 void add_rpo(const Gate& gate, const matrix::CaseResult& test, const matrix::Facts& facts, const Downtime& downtime,
              TimeObjectives& rpo) {
-  const auto stricter = [](std::optional<double> one, std::optional<double> other) {
-    return one && other ? std::min(one, other) : std::max(one, other);
-  };
-  std::optional<double> of_gate;
-  for (const GateRule& rule : gate.rules) {
-    if (*rule.kind == "rpo" && rule_covers(rule, test, downtime.workload))
-      of_gate = stricter(of_gate, seconds(**rule.limit));
-  }
+  const std::optional<double> of_gate = limit_of_gate(gate, "rpo", test, downtime.workload);
   std::map<std::optional<double>, std::optional<double>> worst;  // by limit
   for (const Loss& loss : downtime.losses) {
     std::optional<double>& lost_s = worst[stricter(of_gate, loss.limit_s)];
@@ -103,8 +120,12 @@ void add_rpo(const Gate& gate, const matrix::CaseResult& test, const matrix::Fac
   if (worst.empty() && downtime.data_loss != LossState::kNotChecked &&
       (strictest || downtime.data_loss >= LossState::kRolledBack))
     worst[strictest] = gate::data_loss_s(facts, downtime);
-  for (const auto& [limit_s, lost_s] : worst)
-    rpo.add(test, downtime.workload, {lost_s, limit_s, lost_s && limit_s && *lost_s <= *limit_s});
+  // The stack's own `rpo` accepts a lower bound, and the gate's rule does not.
+  const bool is_bound = downtime.loss_is_lower_bound();
+  for (const auto& [limit_s, lost_s] : worst) {
+    const bool is_met = lost_s && limit_s && *lost_s <= *limit_s && !(is_bound && of_gate);
+    rpo.add(test, downtime.workload, {lost_s, limit_s, is_met, is_bound});
+  }
 }
 
 void add_time_objectives(const Gate& gate, const Evidence& evidence, std::vector<GateObjective>& all) {
@@ -114,9 +135,7 @@ void add_time_objectives(const Gate& gate, const Evidence& evidence, std::vector
     for (const matrix::Attempt* const attempt : gate::measured_attempts(test)) {
       const matrix::Facts& facts = attempt->facts;
       for (const Downtime& one : facts.downtimes) {
-        if (one.limit_s || one.seconds > 0)
-          rto.add(test, one.workload,
-                  {one.seconds, one.limit_s, one.met_limit, !one.ended || !one.at_least_because.empty()});
+        add_rto(gate, test, one, rto);
         add_rpo(gate, test, facts, one, rpo);
       }
     }

@@ -31,9 +31,18 @@ class GateRecord : public testing::Test {
     if (lost_s) facts().budgets = {{"lost_since rows", 60, *lost_s, "s", true}};
   }
   GateResult judged(const std::string& keys, const std::string& waivers = "") {
-    gate_ = read_gate(fmt::format("name: g\nabout: x\nrules: [{{rule: rpo, {}}}]\nwaivers: [{}]", keys, waivers), "g")
-                .value();
+    return judged_by("rule: rpo, " + keys, waivers);
+  }
+  GateResult judged_by(const std::string& rule, const std::string& waivers = "") {
+    gate_ = read_gate(fmt::format("name: g\nabout: x\nrules: [{{{}}}]\nwaivers: [{}]", rule, waivers), "g").value();
     return judge(gate_, evidence_, day_from("2026-11-21").value());
+  }
+  std::vector<std::string> objectives() {
+    std::vector<std::string> rows;
+    for (const GateObjective& one : objectives_of(gate_, evidence_))
+      rows.push_back(
+          fmt::format("{}|{}|{}|{}|{}", one.kind, one.objective, one.measured, one.previous, one.met == true));
+    return rows;
   }
   nlohmann::json statement(const GateResult& result) {
     return nlohmann::json::parse(render_gate_statement(evidence_, result, inputs_));
@@ -70,10 +79,7 @@ TEST_F(GateRecord, EachObjectiveStandsBesideItsValueAndThePreviousOne) {
   const std::string scenario = evidence_.cases.front().values.back();
   evidence_.earlier = {"v1", {{scenario, "outage rows", "s", 9}, {scenario, "outage rows", "s", 11}}};
   const GateResult result = judged("at_most: 1s");
-  std::vector<std::string> rows;
-  for (const GateObjective& one : objectives_of(gate_, evidence_))
-    rows.push_back(fmt::format("{}|{}|{}|{}|{}", one.kind, one.objective, one.measured, one.previous, one.met == true));
-  EXPECT_THAT(rows, testing::ElementsAre("RTO|at most 90 s|13.8 s|11 s|true", "RPO|at most 1 s|1.4 s||false"));
+  EXPECT_THAT(objectives(), testing::ElementsAre("RTO|at most 90 s|13.8 s|11 s|true", "RPO|at most 1 s|1.4 s||false"));
   EXPECT_THAT(render_gate_html(gate_, evidence_, result, inputs_),
               AllOf(HasSubstr("Release v2"), HasSubstr("previous release: v1"), HasSubstr(">Failed<"),
                     HasSubstr(">10 acknowledged writes"), HasSubstr("&lt;ada&gt;"), Not(HasSubstr("<script"))));
@@ -103,6 +109,37 @@ TEST_F(GateRecord, TheRpoRuleSeesTheLongestOfSeveralLosses) {
                                  {.cause = "second", .count = 6, .length_s = 2, .limit_s = 8}};
   EXPECT_FALSE(judged("at_most: 10s").pass);
   EXPECT_TRUE(judged("at_most: 20s").pass);
+}
+
+TEST_F(GateRecord, ALossAsLongAsTheInjectedLagMeetsNoRpoOfTheGate) {
+  lose({});
+  facts().downtimes[0].losses = {{.cause = "kill", .count = 40, .length_s = 2.1, .limit_s = 5, .at_least = true}};
+  EXPECT_THAT(judged("at_most: 5s").rules.at(0).offenders, testing::ElementsAre(HasSubstr("lost at least 2.1 s")));
+  EXPECT_EQ(objectives().back(), "RPO|at most 5 s|at least 2.1 s||false");
+  EXPECT_TRUE(judged("at_most: 5s", "{rule: rpo, owner: A, reason: x, until: 2027-01-01}").pass);
+  EXPECT_TRUE(judged_by("rule: required_cells").pass) << "the stack's rpo accepts it";
+  EXPECT_EQ(objectives().back(), "RPO|at most 5 s|at least 2.1 s||true");
+}
+
+TEST_F(GateRecord, TheRuleOutagesHoldsOutagesWithoutABudgetToItsOwnLimit) {
+  facts().downtimes[0].limit_s.reset();
+  facts().downtimes[0].met_limit = false;
+  EXPECT_FALSE(judged_by("rule: outages").pass);
+  EXPECT_FALSE(judged_by("rule: outages, at_most: 10s").pass);
+  EXPECT_FALSE(judged_by("rule: outages, at_most: 60s, workload: other").pass);
+  EXPECT_TRUE(judged_by("rule: outages, at_most: 20s").pass);
+  EXPECT_THAT(objectives(), testing::ElementsAre("RTO|at most 20 s|13.8 s||true"));
+}
+
+TEST_F(GateRecord, AnOutageThatChamberEndedMeetsNoLimit) {
+  facts().budgets = {{"outage rows", 90, 13.8, "s", true}};
+  EXPECT_TRUE(judged_by("rule: outages").pass);
+  facts().downtimes[0].at_least_because = "chamber unsealed Vault";
+  for (const char* const rule : {"rule: outages", "rule: outages, at_most: 20s"}) {
+    EXPECT_THAT(judged_by(rule).rules.at(0).offenders, testing::ElementsAre(HasSubstr("at least 13.8 s")));
+    EXPECT_THAT(objectives().front(), testing::EndsWith("|at least 13.8 s||false"));
+    EXPECT_TRUE(judged_by(rule, "{rule: outages, owner: A, reason: x, until: 2027-01-01}").pass);
+  }
 }
 
 }  // namespace

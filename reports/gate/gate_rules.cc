@@ -76,10 +76,6 @@ void add_figures(Kinds& kinds) {
                            seconds_of(*rule.limit));
       },
       latency);
-  doc = "Each outage that a scenario gives a budget was within it, also in a failed attempt that was retried.";
-  add(
-      kinds, "outages", doc, rule_object("outages", doc),
-      [](const GateRule&) { return std::string("Every outage after a fault was within its budget"); }, outages);
   doc = "The monthly availability (SLO) that remains after the measured outages, each at its monthly frequency.";
   object = with_workload(rule_object("error_budget", doc));
   object.required("at_least", &GateRule::at_least, document::percentage(), "Such as 99.9%, which is 43 min a month.")
@@ -102,10 +98,26 @@ void add_figures(Kinds& kinds) {
       bring_up);
 }
 
+void add_outages(Kinds& kinds) {
+  const std::string doc =
+      "Each outage that a scenario gives a budget was within it, also in a failed attempt that was retried. A lower "
+      "bound meets no limit.";
+  Object<GateRule> object = with_workload(rule_object("outages", doc));
+  object.optional("at_most", &GateRule::limit, document::duration({Duration::zero(), std::chrono::hours(24 * 365)}),
+                  "The RTO: a limit for every outage, also for those without a budget, such as an assessment's.");
+  add(
+      kinds, "outages", doc, object,
+      [](const GateRule& rule) {
+        return fmt::format("Every outage {} was within its budget{}", which(rule, "after a fault"),
+                           rule.limit ? ", and at most " + seconds_of(*rule.limit) : "");
+      },
+      outages);
+}
+
 void add_rpo(Kinds& kinds) {
   const std::string doc =
       "Data loss (RPO): the longest stretch of acknowledged writes that a workload lost, or that a restore took back. "
-      "A loss whose length no read showed fails the rule.";
+      "A loss fails the rule if no read showed its length, or if it is as long as the lag that the test injected.";
   Object<GateRule> object = with_workload(rule_object("rpo", doc));
   object.required("at_most", &GateRule::limit, document::duration({Duration::zero(), std::chrono::hours(24 * 365)}),
                   "Such as 5s; 0s allows no loss.");
@@ -127,6 +139,7 @@ Kinds make_kinds() {
       kinds, "required_cells", doc, rule_object("required_cells", doc),
       [](const GateRule&) { return std::string("Every required case ran and passed"); }, required_cases);
   add_figures(kinds);
+  add_outages(kinds);
   add_rpo(kinds);
   doc = "The share of cases that passed only when they were run again.";
   Object<GateRule> object = rule_object("flakes", doc);
