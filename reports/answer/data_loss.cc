@@ -74,13 +74,15 @@ LossAdvice durability_advice(const PlanValues::Postgres& postgres, const LossTri
     bool explains;
   };
   const std::string& commit = postgres.synchronous_commit;
+  // A loss of power often brings a failover too, which is then not the cause.
   for (const Unsafe& unsafe :
-       {Unsafe{"stack.postgres.replication", "asynchronous", "synchronous",
+       {Unsafe{"stack.postgres.fsync", "false", "true", !postgres.fsync && triggers.power_loss},
+        Unsafe{"stack.postgres.synchronous_commit", "off", "on", commit == "off" && triggers.power_loss},
+        Unsafe{"stack.postgres.replication", "asynchronous", "synchronous",
                postgres.replication == "asynchronous" && triggers.failover},
         Unsafe{"stack.postgres.synchronous_commit", "off", "on",
                commit == "off" && (triggers.failover || triggers.crash)},
-        Unsafe{"stack.postgres.synchronous_commit", "local", "on", commit == "local" && triggers.failover},
-        Unsafe{"stack.postgres.fsync", "false", "true", !postgres.fsync && triggers.power_loss}}) {
+        Unsafe{"stack.postgres.synchronous_commit", "local", "on", commit == "local" && triggers.failover}}) {
     if (!unsafe.explains) continue;
     return {fmt::format("{} is {}, so PostgreSQL acknowledges a commit before it is safe.", unsafe.path, unsafe.value),
             fmt::format("Set {} to {} and run again.", unsafe.path, unsafe.safe),
@@ -115,6 +117,8 @@ std::string failover_warning(const RunRecord& record, const std::string& workloa
 std::string measured_loss_sentences(const DataLoss& loss) {
   if (loss.losses.empty()) return "";
   std::string text = fmt::format("{} lost {}.", loss.subject, losses_text(loss.losses));
+  if (std::ranges::any_of(loss.losses, &Loss::at_least))
+    text += " That is a lower bound, because it is all the lag that chamber injected.";
   const Violation* const lost = loss.checks.front()->violation(ViolationClass::kLost);
   if (lost == nullptr || std::ranges::any_of(loss.losses, &Loss::is_restore)) return text;
   std::uint64_t measured = 0;

@@ -13,11 +13,12 @@ double next_fault_start_s(const RunEvidence& run, double at_s) {
   return next == run.faults.end() ? kNeverS : next->start_s;
 }
 
-// The line with which the load balancers had switched. None unless one found the new holder.
-std::optional<Milestone> balancers_switched(const RunEvidence& run, LogTexts texts, const RoleTerm& term, double from_s,
-                                            double until_s) {
+// The line with which the load balancers had switched. None unless one found the new holder. `step` gets its step.
+std::optional<Milestone> balancers_switched(const RunEvidence& run, const FailoverSteps& steps, const RoleTerm& term,
+                                            double from_s, double until_s, const GovernedStep*& step) {
   const Milestone& ready = *term.takeover;
-  if (ready.node == term.holder) texts.resize(1);
+  LogTexts texts = steps.routed.logs;
+  if (ready.node != term.holder) texts.append_range(steps.dropped.logs);
   for (std::string& text : texts) {
     if (const std::size_t at = text.find("NEW"); at != std::string::npos) text.replace(at, 3, ready.node);
     if (const std::size_t at = text.find("OLD"); at != std::string::npos) text.replace(at, 3, term.holder);
@@ -37,6 +38,7 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, LogTexts tex
     if (is_repeated || was_held_up) continue;
     has_found = has_found || is_of_new;
     last = line;
+    step = is_of_new ? &steps.routed : &steps.dropped;
   }
   return has_found ? last : std::nullopt;
 }
@@ -93,21 +95,22 @@ std::vector<OutageExplanation> explain_aftermath(const RunEvidence& run, const H
     return until_s - from_s <= kBriefS || !has_other_fault(run, term, from_s, until_s);
   };
   std::optional<Milestone> routed;
+  const GovernedStep* step = &steps.routed;
   if (steps.routed.logs.empty()) {
     routed = last_routing_error(history, outage, steps, ready,
                                 std::min({outage.end_s, next_s, next_fault_start_s(run, ready.at_s)}));
     if (!is_undisturbed(ready.at_s, routed->at_s) || (next_s < outage.end_s && routed->at_s > ready.at_s + kBriefS))
       return {};
   } else {
-    routed = balancers_switched(run, steps.routed.logs, term, std::max(outage.start_s, term.from_s),
-                                std::min(outage.end_s + kOrderSlackS, next_s));
+    routed = balancers_switched(run, steps, term, std::max(outage.start_s, term.from_s),
+                                std::min(outage.end_s + kOrderSlackS, next_s), step);
   }
   if (!routed) return {};
   std::vector<OutageExplanation> found;
   if (routed->at_s > ready.at_s) {
     OutageExplanation& routing = found.emplace_back(kRank, OutagePhase::kRouting, ready, *routed);
-    const StepSetting& setting = run.settings.at(steps.routed.setting);
-    if (ready.is_logged && setting.fits(steps.routed, routing.part.length_s())) routing.blame(setting);
+    const StepSetting& setting = run.settings.at(step->setting);
+    if (ready.is_logged && setting.fits(*step, routing.part.length_s())) routing.blame(setting);
   }
   if (next_s < outage.end_s) return found;
 

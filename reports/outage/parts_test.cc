@@ -306,6 +306,20 @@ TEST_F(OutagePartsTest, RoutingLastsUntilTheOldPrimaryIsDroppedForGood) {
   EXPECT_THAT(split("rows", 4, 15.5), testing::EndsWith("routing 2, client 0.5"));
 }
 
+TEST_F(OutagePartsTest, RoutingNamesTheChecksThatEndedIt) {
+  plan({"stack.loadbalancer.check_every=2s", "stack.loadbalancer.rise=4"});
+  fault("kill postgres-0", 4, 50);
+  line(12, "postgres-1", "INFO: promoted self to leader by acquiring session lock");
+  line(13, "postgres-1", kReady);
+  role(13.25, "postgres.primary", "postgres-1");
+  line(19, "loadbalancer-0", "Server postgres/postgres-1 is UP");
+  EXPECT_THAT(split("rows", 4, 19), testing::EndsWith("routing 6"));
+  EXPECT_EQ(parts_.back().setting, "stack.loadbalancer.check_every");
+  line(20, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
+  EXPECT_THAT(split("rows", 4, 20), testing::EndsWith("routing 7"));
+  EXPECT_EQ(parts_.back().setting, "stack.loadbalancer.fall");
+}
+
 TEST_F(OutagePartsTest, TwoFailoversInOneOutage) {
   fault("kill postgres-0", 4, 50);
   promote(12, "postgres-1");

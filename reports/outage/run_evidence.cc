@@ -198,7 +198,9 @@ Result<RunEvidence> load_run_evidence(const std::filesystem::path& folder, const
     if (std::ranges::any_of(run.faults, &RunEvidence::Fault::hits_api))
       run.api_symptoms[component.name] = CHAMBER_TRY(api_symptoms_of(component.name, source));
     for (FailoverSteps& steps : run.failovers.at(component.name)) {
-      for (std::string& line : steps.routed.logs) line = with_common_names(line, run.plan);
+      for (LogTexts* const texts : {&steps.routed.logs, &steps.dropped.logs}) {
+        for (std::string& line : *texts) line = with_common_names(line, run.plan);
+      }
       for (const GovernedStep* step : steps.governed_steps()) {
         run.settings[step->setting] =
             run.is_built_in ? built_in_setting(*step, run.plan.stack) : platform_setting(*step, budgets_s);

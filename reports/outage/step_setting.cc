@@ -180,7 +180,7 @@ StepSetting built_in_setting(const GovernedStep& step, const language::ResolvedS
     changes[key] = std::max(step.minimum, 4 * now.value_or(0));
   } else {
     if (!now) return {};
-    found.timer_s = now;
+    found.timer_s = *now * (step.times.empty() ? 1 : settings.value(step.times).value_or(1));
     if (!step.spread.empty()) found.spread_s = settings.value(step.spread).value_or(0);
     changes = lowered_settings(settings, step, key, *now);
   }

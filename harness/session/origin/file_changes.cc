@@ -47,10 +47,9 @@ std::string sentence_of_changes(const std::vector<const FileKey*>& keys) {
   }
   if (first.change == ChangeClass::kAssumed)
     return parts.empty() ? "assumed: " + first.why : fmt::format("assumed for {} ({})", parts.front(), first.why);
-  const char* const label = first.change == ChangeClass::kWarning ? "warning: " : "";
-  if (parts.empty()) return label + first.why;
-  if (by_verb.size() == 1 && by_verb.contains("")) return fmt::format("{}{}: {}", label, parts.front(), first.why);
-  return fmt::format("{}{} ({})", label, fmt::join(parts, "; "), first.why);
+  if (parts.empty()) return first.why;
+  if (by_verb.size() == 1 && by_verb.contains("")) return fmt::format("{}: {}", parts.front(), first.why);
+  return fmt::format("{} ({})", fmt::join(parts, "; "), first.why);
 }
 
 std::string change_of_count(const TeamHosts& team, const std::string& component,
@@ -87,8 +86,11 @@ std::vector<SetupDifference> changes_to_files(const TeamHosts& team, const std::
   }
   std::vector<SetupDifference> all;
   for (const auto& [group, its_keys] : groups) {
-    all.push_back(place_of_change(team, *its_keys.front()));
-    all.back().text = masked(sentence_of_changes(its_keys));
+    SetupDifference& one = all.emplace_back(place_of_change(team, *its_keys.front()));
+    one.text = masked(sentence_of_changes(its_keys));
+    if (its_keys.front()->change != ChangeClass::kWarning) continue;
+    one.warning = one.text;
+    one.text.insert(0, "warning: ");
   }
   return all;
 }

@@ -3,9 +3,11 @@
 #include <fmt/ranges.h>
 
 #include <fstream>
+#include <nlohmann/json.hpp>
 
 #include "fixtures/platform/files/file_node.h"
 #include "fixtures/platform/files/team_files.h"
+#include "harness/base/text.h"
 #include "harness/base/warning_topics.h"
 #include "harness/cell/substrates.h"
 #include "harness/cell/target_list.h"
@@ -20,6 +22,18 @@ namespace {
 
 constexpr const char* kOfSettings = "settings";
 
+void add_values_of_files(const std::string& component, const language::FileReading& reading, const TeamHosts& team,
+                         RunSetup& setup) {
+  nlohmann::json values = nlohmann::json::object();
+  if (team.counts.contains(component)) values["nodes"] = team.counts.at(component);
+  for (const language::FileSetting& setting : reading.settings)
+    values[nlohmann::json::json_pointer("/" + text::replaced(setting.name, ".", "/"))] = setting.value;
+  for (const auto& [name, value] : values.items())
+    setup.of_files[fmt::format("stack.{}.{}", component, name)] =
+        value.is_string() ? value.get<std::string>() : value.dump();
+  if (setup.nodes.contains(component)) setup.keys.append_range(reading.quoted);
+}
+
 // A reading does not know the scenario, so the keys of the nodes' own files count where there are any.
 Result<void> add_changes_to_files(Platform& platform, RunSetup& setup) {
   const TeamHosts& team = platform.stack().team;
@@ -31,7 +45,9 @@ Result<void> add_changes_to_files(Platform& platform, RunSetup& setup) {
     if (!team.files.empty() && !definition.spec.files.kinds.empty() && platform.component_of(name) != nullptr &&
         !team.configures(name))
       rest.push_back({name, "the configuration is chamber's, since no file of yours has it", name, true});
-    for (const FileKey& key : CHAMBER_TRY(read_team_files(definition.spec, team)).keys) {
+    const language::FileReading reading = CHAMBER_TRY(read_team_files(definition.spec, team));
+    add_values_of_files(name, reading, team, setup);
+    for (const FileKey& key : reading.keys) {
       const auto replaces_it = [&](const FileKey& one) {
         return one.kind == key.kind && one.use != FileKey::Use::kNoted;
       };
@@ -98,6 +114,8 @@ Result<RunSetup> setup_in_cell(Platform& platform, const Verdict& verdict) {
 
 void complete_setup(RunRecord& record, RunSetup asked, const language::Plan& plan, const std::string& on) {
   asked.nodes = std::move(record.setup.nodes);
+  asked.of_files = std::move(record.setup.of_files);
+  asked.keys = std::move(record.setup.keys);
   asked.data = std::move(record.setup.data);
   asked.differences.append_range(record.setup.differences);
   if (names_platform(on)) {
