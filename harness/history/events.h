@@ -83,7 +83,9 @@ struct ClientLimit {
   std::string server = {};
   std::string key = {};
   std::uint64_t value = 0;
-  CHAMBER_EVENT("client_limit", clients, next, in_transaction, server, key, value)
+  std::string file = {};   // the team's for that server, if it has one
+  std::uint64_t line = 0;  // 0: the file lacks the key
+  CHAMBER_EVENT("client_limit", clients, next, in_transaction, server, key, value, file, line)
 };
 constexpr auto stored_names(ClientLimit::Next /*any*/) {
   return std::array{"refused", "waited", "not_tried"};

@@ -142,6 +142,10 @@ std::vector<LostLeader> lost_leaders(const History& history, const FailoverRules
       continue;
     for (const auto& [role, budget] : rules.budgets) {
       LostLeader lost{role, "", fault.from, fault.undo->at, budget};
+      // A leader whose recovery hangs keeps its lock, so the budget for a lost one does not apply.
+      const FaultSpec* const spec = standard_vocabulary().fault(fault.kind);
+      if (spec != nullptr && spec->effects.ends_processes && spec->effects.freezes)
+        lost.budget = std::min(budget, (lost.undo - lost.from) / 2);
       find_holders(history, lost);
       if (!std::ranges::contains(fault.nodes, lost.node)) continue;
       measure_other_faults(faults, rules, lost);
