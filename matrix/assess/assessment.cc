@@ -10,6 +10,7 @@
 #include "harness/cell/target_list.h"
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
+#include "matrix/assess/alerts.h"
 #include "matrix/plan/stack_overrides.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -46,25 +47,6 @@ Result<std::vector<std::string>> failures_for(const StackSetup& setup, const Pla
     if (named.contains(entry.name.substr(0, entry.name.find('-')))) own.push_back(entry.name);
   }
   return own.empty() ? all : own;
-}
-
-constexpr const char* kMonitor = "metrics";  // house: it has the team's alert rules
-
-// No standard failure names the monitor, so the environment's settings would not reach it.
-void add_monitor(const StackSetup& setup, Axes& axes) {
-  const auto monitor = setup.layers.back().stack.components.find(kMonitor);
-  if (monitor == setup.layers.back().stack.components.end()) return;
-  document::Json settings{{"nodes", 1}};
-  for (const auto& [name, value] : monitor->second.settings.all()) {
-    if (value.source.is_default() || name == "dashboard") continue;
-    settings[name] = document::to_text(*value);
-    if (name != "rules" || settings[name] == "none") continue;
-    settings[name] = document::Json::array();
-    for (const std::string& path : text::split_all(document::to_text(*value), ", "))
-      settings[name].push_back(
-          std::filesystem::proximate(std::filesystem::path(value.source.file()).parent_path() / path));
-  }
-  axes.vary["stack." + monitor->first] = {{settings.dump(), monitor->second.source}};
 }
 
 constexpr const char* kDatabase = "postgres";  // house: chamber's own set-up of it is safer than upstream's
@@ -119,11 +101,13 @@ Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& so
   matrix.axes.substrate = {{request.on, document::Source::said("--on")}};
   matrix.axes.phase = {{kComplete, {}}};
   for (const std::string& name :
-       request.failures.empty() ? CHAMBER_TRY(failures_for(setup, sources)) : request.failures)
-    matrix.axes.scenario.push_back({std::string(kAssessFamily) + name, {}});
+       request.failures.empty() ? CHAMBER_TRY(failures_for(setup, sources)) : request.failures) {
+    if (!request.absent.contains(name)) matrix.axes.scenario.push_back({std::string(kAssessFamily) + name, {}});
+  }
+  if (matrix.axes.scenario.empty()) return Plan{.matrix = *matrix.name, .about = *matrix.about};
   for (const std::string& one : request.overrides)
     matrix.axes.vary[one.substr(0, one.find('='))] = {{one.substr(one.find('=') + 1), document::Source::said("a fix")}};
-  add_monitor(setup, matrix.axes);
+  const double monitor_s = add_monitor(request, setup, matrix.axes);
   matrix.fit_platform.value = true;
   Environments environments;
   Environment& environment = environments.environments[request.environment_name] = request.environment;
@@ -135,13 +119,17 @@ Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& so
   Plan plan = CHAMBER_TRY(make_plan(matrix, {environments, sources.catalogue, sources.vocabulary,
                                              sources.why_not_on_platform, sources.why_no_real_server}));
   for (Case& test : plan.cases) {
-    test.estimate.seconds += kOutageS;
+    test.estimate.seconds += kOutageS + monitor_s;
     // add_monitor() has applied the monitor's settings.
     std::erase_if(test.overridden, [&](const OverriddenSetting& one) {
       return one.path == kMonitor || (one.path == kDatabase && request.environment.settings.find(kDatabase) == nullptr);
     });
   }
   return plan;
+}
+
+Result<std::string> why_no_alert_is_tested(const AssessRequest& request) {
+  return why_no_alert_is_tested(request, CHAMBER_TRY(setup_of(request)));
 }
 
 void hasten_first_finding(Plan& plan) {

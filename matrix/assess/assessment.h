@@ -1,6 +1,9 @@
 #pragma once
 // The matrix behind `chamber assess`: the scenarios of the family `assess` that fit.
 
+#include <set>
+#include <string>
+
 #include "matrix/plan/fitting.h"
 #include "matrix/plan/plan.h"
 
@@ -15,6 +18,8 @@ struct AssessRequest {
   // Without any, the failures of the servers that the environment configures, or else of all.
   std::vector<std::string> failures = {};
   std::vector<std::string> overrides = {};  // as for --set
+  std::set<std::string> absent = {};  // the failures that cannot happen to this team, which are not even mentioned
+  std::string monitoring = {};        // of the platform file; see TeamPlatform
 };
 
 // The overrides with which a standard failure fits the stack's numbers of nodes. None for another scenario.
@@ -23,6 +28,9 @@ struct AssessRequest {
 
 // `sources` need no environments.
 [[nodiscard]] Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& sources);
+
+// Empty if alerts are tested.
+[[nodiscard]] Result<std::string> why_no_alert_is_tested(const AssessRequest& request);
 
 // Starts the quickest failure that has an outage first, so that a finding comes early. The longest follow it.
 void hasten_first_finding(Plan& plan);

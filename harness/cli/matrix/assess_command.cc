@@ -5,6 +5,7 @@
 
 #include "harness/cell/substrates.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/matrix/assess_fit.h"
 #include "harness/cli/matrix/assess_input.h"
 #include "harness/cli/matrix/assess_needs.h"
 #include "harness/cli/matrix/matrix_commands.h"
@@ -29,6 +30,7 @@ class Assessor {
 
   Result<int> run() {
     request_ = CHAMBER_TRY(input_.read(options_));
+    CHAMBER_CHECK(fit_to_target(request_, catalogue_, targets_));
     options_.assess.staggers = request_.on == kLocal;
     matrix::Plan plan = CHAMBER_TRY(plan_of(request_));
     if (attaches_to_platform(plan))
@@ -40,6 +42,9 @@ class Assessor {
     if (request_.on == kLocal) matrix::hasten_first_finding(plan);
     if (options_.plan_only) {
       fmt::print("{}", options_.common.json ? matrix::to_json(plan).dump(2) + "\n" : matrix::plan_table(plan));
+      if (const std::string why = CHAMBER_TRY(matrix::why_no_alert_is_tested(request_));
+          !why.empty() && !options_.common.json)
+        fmt::print("No alert will be tested, because {}.\n", escape_terminal(why));
       return 0;
     }
     NextCommands commands = CHAMBER_TRY(input_.commands(request_, plan, catalogue_, options_));
@@ -97,7 +102,9 @@ class Assessor {
 
   Result<Assessment> assessment_of(const RanMatrix& ran) const {
     Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result};
-    all.not_tested = not_tested_in(ran.result, catalogue_);
+    all.not_tested.insert_range(all.not_tested.begin(), not_tested_in(ran.result, catalogue_));
+    if (const std::string why = CHAMBER_TRY(matrix::why_no_alert_is_tested(request_)); !why.empty())
+      all.not_tested.push_back(fmt::format("No alert was tested, because {}.", why));
     all.fixes = CHAMBER_TRY(fixes_that_apply(all, request_));
     all.places = CHAMBER_TRY(matrix::places_of_settings(request_));
     for (const auto& [kind, files] : request_.environment.files) {
