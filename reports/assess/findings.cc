@@ -4,7 +4,6 @@
 
 #include <ranges>
 
-#include "harness/base/warning_topics.h"
 #include "harness/check/events/event_notes.h"
 #include "harness/check/recovery/self_heals.h"
 #include "harness/result/data_loss.h"
@@ -13,6 +12,7 @@
 #include "reports/answer/observations.h"
 #include "reports/answer/symptoms.h"
 #include "reports/assess/alert_findings.h"
+#include "reports/assess/chart_causes.h"
 #include "reports/assess/finding_cause.h"
 #include "reports/format/figures.h"
 #include "reports/outage/parts.h"
@@ -29,34 +29,16 @@ using FindingKind = AssessFinding::Kind;
 constexpr double kLeastOutageS = 3;
 constexpr double kLeastAlertedS = 15;
 
-// `length` is that of the whole outage, as a text.
-std::string what_clients_saw(const OutageSpan& outage, const std::string& length) {
-  if (outage.only_slow) return "Requests were slow for " + length;
-  if (outage.partial_share) {
-    const std::string failed = fmt::format("{:.0f} % of new connections failed", 100 * *outage.partial_share);
-    const double complete_s = outage.complete_s.value_or(0);
-    if (complete_s == 0) return fmt::format("For {}, {}", length, failed);
-    return fmt::format("Clients were not served for {}, and {} for the rest of {}", seconds_text(complete_s), failed,
-                       length);
-  }
-  if (outage.only == "connect") return "Open sessions worked, but new connections failed for " + length;
-  return (outage.only.empty() ? "Clients were not served for " : "Every " + outage.only + " request failed for ") +
-         length;
-}
-
 class RunAssessor {
  public:
   RunAssessor(const Report& report, const matrix::Attempt& attempt, FailureOutcome& outcome)
       : report_(report), attempt_(attempt), outcome_(outcome), workload_(leading_workload(report)) {}
 
   void assess() {
-    for (const auto& remark : report_.record.platform.value_or(RunRecord::Platform()).remarks) {
-      if (remark.topic != kOnChangeForTest)
-        outcome_.warnings.push_back(fmt::format("{} ({})", remark.text, remark.seen_in));
-    }
     if (workload_ != nullptr) measure();
     for (const SetupDifference& one : report_.record.setup.differences) {
-      if (!one.warning.empty()) outcome_.warnings.push_back(fmt::format("{}: {}", one.source, one.warning));
+      if (!one.warning.empty() && !report_.record.platform)
+        outcome_.warnings.push_back(fmt::format("{}: {}", one.source, one.warning));
     }
     add_losses();
     add_failed_checks();
@@ -98,6 +80,7 @@ class RunAssessor {
   }
 
   void blame_longest_part(AssessFinding& found) const {
+    found.is_outage = true;
     const OutagePart* const longest = longest_part();
     if (longest == nullptr) return;
     found.setting = longest->setting;
@@ -115,6 +98,7 @@ class RunAssessor {
                                  fmt::format("{}{} {} lost{}.", outcome_.loss_is_lower_bound ? "At least " : "",
                                              plural(count, "acknowledged write"), count == 1 ? "was" : "were",
                                              has_length ? ", those of " + seconds_text(longest->length_s) : ""));
+      found.is_loss = true;
       found.is_accepted = matrix::unaccepted_losses(attempt_.facts).empty();
       if (found.is_accepted) found.text += " Your `rpo` covers that.";
       const LossAdvice advice = loss_advice(report_, loss);
@@ -162,7 +146,7 @@ class RunAssessor {
     if (stayed_down_ || length_s < kLeastOutageS ||
         std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
-    std::string text = what_clients_saw(*outage_, length);
+    std::string text = what_clients_saw(*outage_, outcome_.is_lower_bound);
     if (const OutagePart* const longest = longest_part(); longest != nullptr && outcome_.parts.size() > 1)
       text += fmt::format(", of which {} took {}", phase_label(longest->phase), seconds_text(longest->length_s()));
     blame_longest_part(add(FindingKind::kOutage, length_s, text + "."));
@@ -182,6 +166,21 @@ bool is_grave(const AssessFinding& finding) {
 }
 
 }  // namespace
+
+std::string what_clients_saw(const OutageSpan& outage, bool is_lower_bound) {
+  const std::string length = (is_lower_bound ? "at least " : "") + seconds_text(outage.length_s());
+  if (outage.only_slow) return "Requests were slow for " + length;
+  if (outage.partial_share) {
+    const std::string failed = fmt::format("{:.0f} % of new connections failed", 100 * *outage.partial_share);
+    const double complete_s = outage.complete_s.value_or(0);
+    if (complete_s == 0) return fmt::format("For {}, {}", length, failed);
+    return fmt::format("Clients were not served for {}, and {} for the rest of {}", seconds_text(complete_s), failed,
+                       length);
+  }
+  if (outage.only == "connect") return "Open sessions worked, but new connections failed for " + length;
+  return (outage.only.empty() ? "Clients were not served for " : "Every " + outage.only + " request failed for ") +
+         length;
+}
 
 std::string FailureOutcome::down_text() const {
   if (!no_verdict.empty()) return "no verdict";
@@ -218,6 +217,7 @@ std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, cons
     if (report) {
       RunAssessor(*report, *attempt, outcome).assess();
       add_causes(outcome, report->record.setup, logs_since_fault(folder / attempt->folder, *report));
+      add_chart_causes(*report, outcome);
     }
     // Such as a failed clean-up, or a server that did not come up.
     if (test.fails_matrix() && std::ranges::none_of(outcome.findings, is_grave)) {

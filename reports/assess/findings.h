@@ -5,6 +5,7 @@
 #include <map>
 
 #include "harness/document/written_key.h"
+#include "harness/result/run_record.h"
 #include "matrix/result.h"
 #include "reports/assess/tested_system.h"
 
@@ -27,6 +28,9 @@ struct AssessFinding {
   std::string value = {};
   bool is_accepted = false;  // a loss that an RPO covers
   FindingCause cause = {};
+  bool is_loss = false;                   // it is about lost writes
+  bool is_outage = false;                 // it is about the run's longest outage
+  std::optional<Weakness> weakness = {};  // of the team's platform, which it confirms
 
   [[nodiscard]] std::string_view kind_name() const;
 };
@@ -47,14 +51,18 @@ struct FailureOutcome {
   std::map<std::string, std::string> settings = {};  // of its plan
   std::vector<OutagePart> parts = {};                // of its longest outage
   bool loss_is_lower_bound = false;
-  ClientPath path = {};                      // of its load
-  std::vector<std::string> not_tested = {};  // the alerts that it could not test
+  ClientPath path = {};                                 // of its load
+  std::vector<RunRecord::Platform::Fact> remarks = {};  // the warnings about its platform
+  std::vector<std::string> not_tested = {};             // the alerts that it could not test
 
   // "at least 31 s", "no verdict"
   [[nodiscard]] std::string down_text() const;
   // "at least 41", "not known"
   [[nodiscard]] std::string lost_text() const;
 };
+
+// "Clients were not served for at least 31 s"
+[[nodiscard]] std::string what_clients_saw(const OutageSpan& outage, bool is_lower_bound);
 
 // `folder` is the matrix's.
 [[nodiscard]] std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result,

@@ -3,6 +3,7 @@
 #include <set>
 #include <tuple>
 
+#include "reports/assess/chart_causes.h"
 #include "reports/assess/findings.h"
 
 namespace chamber {
@@ -22,7 +23,7 @@ std::vector<AssessFinding> ranked_findings(const std::vector<FailureOutcome>& ou
 }
 
 std::vector<std::string> distinct_warnings(const std::vector<FailureOutcome>& outcomes) {
-  std::vector<std::string> all;
+  std::vector<std::string> all = unconfirmed_warnings(outcomes);
   for (const FailureOutcome& outcome : outcomes) {
     for (const std::string& warning : outcome.warnings) {
       if (!std::ranges::contains(all, warning)) all.push_back(warning);
