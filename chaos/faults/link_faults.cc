@@ -300,6 +300,8 @@ MadeAction on_links(ActionRequest full, Platform& platform) {
       }
     }
   }
+  if (full.get_or("with_clients", false) && !std::ranges::contains(full.others, "harness"))
+    full.others.emplace_back("harness");
   if (full.others.empty()) return fail(ErrorKind::kInput, "{}: there is no node on the other side", full.name);
   for (const std::string& target : full.targets) {
     if (std::ranges::contains(full.others, target))
@@ -367,11 +369,15 @@ std::vector<ActionDefinition> link_faults() {
       .name = "port",
       .type = spec::ParameterType::kPort,
       .doc = "Only packets from or to this port: a number, or a name such as patroni. The default is all packets."};
+  const spec::ParameterSpec with_clients = {
+      .name = "with_clients",
+      .type = spec::ParameterType::kFlag,
+      .doc = "The clients are cut off from the target too, as when its host is lost."};
   const spec::ParameterSpec direction = link_direction();
   const RandomParameter any_way{.name = "direction", .choices = {"both", "in", "out"}};
   return {{{.name = "partition",
             .doc = "Network partition: no packet passes between the target and the others.",
-            .parameters = {to, direction, port},
+            .parameters = {to, direction, port, with_clients},
             .stops_service = true,
             .searched_with = {{}, {{"direction", "in"}}, {{"direction", "out"}}},
             .why_no_findings = language::never_has_findings,

@@ -312,9 +312,11 @@ class LosePower final : public EndingFault {
     }
     CHAMBER_CHECK(part());
     CHAMBER_CHECK(kill_targets());
+    const Survival survival{request_.get_or("keeps", 0.0), request_.seed};
     for (const std::string& node : request_.targets) {
-      losses_.push_back(
-          CHAMBER_TRY(substrate_.disks()->lose_power(node, {request_.get_or("keeps", 0.0), request_.seed})));
+      const NodeSpec* const spec = find_node(substrate_, node);  // a proxy on the same host has no data
+      const bool is_diskless = spec != nullptr && spec->can_lose_power && !spec->found && spec->volumes.empty();
+      losses_.push_back(is_diskless ? PowerLoss() : CHAMBER_TRY(substrate_.disks()->lose_power(node, survival)));
     }
     return {};
   }

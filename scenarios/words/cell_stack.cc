@@ -14,6 +14,7 @@
 #include "harness/process/view/needed_paths.h"
 #include "scenarios/language/steps/commands.h"
 #include "scenarios/language/tuning/tuning.h"
+#include "scenarios/words/shared_hosts.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::language {
@@ -144,8 +145,14 @@ void add_operator_node(chamber::Stack& cell) {
 std::set<std::string, std::less<>> losing_power(const Plan& plan) {
   std::set<std::string, std::less<>> components;
   for (const FaultEntry& fault : plan.faults) {
-    if (requires_capability(fault, Capability::kPowerLoss) || requires_capability(fault, Capability::kDiskFaults))
-      components.merge(targeted_components(fault));
+    if (!requires_capability(fault, Capability::kPowerLoss) && !requires_capability(fault, Capability::kDiskFaults))
+      continue;
+    for (const std::string& component : targeted_components(fault)) {
+      components.insert(component);
+      const std::vector<std::string> nodes = node_names(component, static_cast<int>(plan.stack.nodes(component)));
+      for (const std::string& node : with_nodes_on_their_hosts(plan, fault, nodes))
+        components.insert(component_named_by(node));
+    }
   }
   return components;
 }
