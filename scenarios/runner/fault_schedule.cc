@@ -13,6 +13,7 @@
 #include "scenarios/language/steps/commands.h"
 #include "scenarios/language/steps/step_list.h"
 #include "scenarios/runner/steps/steps.h"
+#include "scenarios/words/shared_hosts.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -71,6 +72,7 @@ FaultSchedule::FaultSchedule(const RunRequest& request, Recorder& recorder, Role
       begin_(begin),
       healing_time_(healing_time),
       sequence_(request, recorder, std::move(end_run)),
+      attendant_(request.plan, request.platform.find<AttendedService>(), recorder, roles.board(), healing_time),
       states_(request.platform.substrate(), tolerance_of(request.plan), std::bind_front(&FaultSchedule::recover, this)),
       context_{request,
                recorder,
@@ -281,6 +283,7 @@ Result<FaultSchedule::Chosen> FaultSchedule::resolve(const language::FaultEntry&
   Chosen chosen{.nodes = {}, .random = fault_random(request_.plan, index)};
   if (entry.target) {
     chosen.nodes = CHAMBER_TRY(resolve_target(**entry.target, target_context(context_, event_nodes), chosen.random));
+    chosen.nodes = language::with_nodes_on_their_hosts(request_.plan, entry, std::move(chosen.nodes));
   }
   return chosen;
 }
@@ -424,9 +427,11 @@ Result<void> FaultSchedule::inject(std::size_t index, Result<Chosen> admitted, c
     return {};
   }
   roles_.fault_begins(entry, admitted->nodes);
+  attendant_.fault_begins(entry);
   if (context.steps != nullptr) context.steps->fault_begins(index);
   Result<void> ended = injection.run(admitted->nodes, admitted->random, outcomes_[index]);
   roles_.fault_ends(entry);
+  attendant_.fault_ends(entry);
   if (context.steps != nullptr) context.steps->fault_ended(index, admitted->nodes);
   // Attached runs have no events.
   const bool is_awaited = entry.as && *entry.kind == "crash" && request_.guard == nullptr;

@@ -17,6 +17,7 @@
 #include "harness/base/random.h"
 #include "harness/history/recorder.h"
 #include "scenarios/runner/fault_injection.h"
+#include "scenarios/runner/nodes/attendant.h"
 #include "scenarios/runner/role_watch.h"
 #include "scenarios/runner/runner.h"
 #include "scenarios/runner/steps/step_sequence.h"
@@ -102,6 +103,7 @@ class FaultSchedule {
   Instant begin_;
   Duration healing_time_;
   StepSequence sequence_;
+  RunAttendant attendant_;  // it outlives the recoveries
   NodeStates states_;
   InjectionContext context_;
   mutable std::mutex mutex_;
