@@ -80,7 +80,17 @@ std::vector<std::string> fit_to_nodes(const std::string& name, const language::S
   const language::ResolvedComponent* const hit = stack.find(component_named_by(**first.target));
   if (hit == nullptr) return {};
   // Where no other node can take over, the clients would wait for the whole of the fault.
-  if (first.until && *hit->tolerates == 0) return {"steps[0].for=30s"};
+  if (first.until && *hit->tolerates == 0) {
+    std::vector<std::string> overrides{"steps[0].for=30s"};
+    // A partition leaves out the clients, and a single node has no peers that would send them elsewhere.
+    if (*first.kind != "partition" || *hit->nodes > 1 || hit->name != "vault") return overrides;  // house: no proxy
+    std::vector<std::string> others{language::kClients};
+    for (const language::ResolvedComponent& one : stack.components) {
+      if (&one != hit) others.push_back(one.name + ".all");
+    }
+    overrides.push_back(fmt::format("steps[0].to=[{}]", fmt::join(others, ", ")));
+    return overrides;
+  }
   if (*first.kind != "restart" || std::ssize(failure.steps) == *hit->nodes) return {};
   std::vector<std::string> steps;
   for (std::int64_t i = 0; i < *hit->nodes; ++i) {

@@ -305,7 +305,8 @@ Result<bool> holds_manifests(const fs::path& directory) {
     if (!document::is_yaml_name(path)) return false;
     const std::string text = document::read_text(path).value_or("");
     return path.stem() == "Chart" || path.stem() == "kustomization" || path.stem().string().contains("values") ||
-           (lines.has_line(text, "^apiVersion:") && lines.has_line(text, R"(^kind:\s*(?!["']?PrometheusRule)\S)"));
+           (lines.has_line(text, R"((^|[{,] *)apiVersion:)") &&
+            lines.has_line(text, R"((^|[{,] *)kind:\s*(?!["']?PrometheusRule)\S)"));
   });
 }
 

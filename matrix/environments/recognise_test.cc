@@ -109,7 +109,7 @@ TEST_F(RecogniseTest, RefusesWhatWouldCountAsTwoNodesAndATemplate) {
 TEST_F(RecogniseTest, TellsARepositoryFromAlertRules) {
   write("alerts.yaml", "apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\n");
   EXPECT_FALSE(holds_manifests(root_).value());
-  write("vault.yaml", "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n");
+  write("vault.yaml", "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease}\n");
   EXPECT_TRUE(holds_manifests(root_).value());
 }
 
