@@ -41,12 +41,8 @@ EventText examination_text(const NodeExamined& one) {
 }
 
 std::string client_limit_text(const ClientLimit& limit) {
-  const char* const were = limit.in_transaction ? "had a transaction open" : "were connected";
-  if (limit.next == ClientLimit::Next::kNotTried)
-    return fmt::format("at least {} clients {} at once", limit.clients, were);
-  return fmt::format("{} clients {} at once, and the next {}{}", limit.clients, were,
-                     limit.next == ClientLimit::Next::kRefused ? "was refused" : "had to wait",
-                     limit.key.empty() ? "" : fmt::format("; {}'s {} is {}", limit.server, limit.key, limit.value));
+  if (limit.key.empty()) return served_clients_text(limit);
+  return fmt::format("{} ({}'s {} is {})", served_clients_text(limit), limit.server, limit.key, limit.value);
 }
 
 EventText text_of_mark(const Event& event) {
@@ -105,6 +101,14 @@ EventText text_of_mark(const Event& event) {
 
 std::string comma_list(const std::vector<std::string>& names) {
   return fmt::format("{}", fmt::join(names, ", "));
+}
+
+std::string served_clients_text(const ClientLimit& limit) {
+  const char* const were = limit.in_transaction ? "had a transaction open" : "were connected";
+  if (limit.next == ClientLimit::Next::kNotTried)
+    return fmt::format("at least {} clients {} at once", limit.clients, were);
+  return fmt::format("{} clients {} at once, and the next {}", limit.clients, were,
+                     limit.next == ClientLimit::Next::kRefused ? "was refused" : "had to wait");
 }
 
 std::string alert_target_text(const std::string& about) {

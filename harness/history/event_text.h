@@ -25,4 +25,8 @@ struct EventText {
 // For an item of AlertChange::about.
 [[nodiscard]] std::string alert_target_text(const std::string& about);
 
+struct ClientLimit;
+// "94 clients were connected at once, and the next was refused"
+[[nodiscard]] std::string served_clients_text(const ClientLimit& limit);
+
 }  // namespace chamber

@@ -35,6 +35,10 @@ std::string render_assessment_json(const Assessment& assessment) {
                                {"lost_at_least", one.loss_is_lower_bound},
                                {"alert", one.alert},
                                {"no_verdict", one.no_verdict}});
+    for (const ClientLimit& limit : one.client_limits) {
+      all["failures"].back()[limit.in_transaction ? "transactions" : "clients"] = {
+          {"served", limit.clients}, {"at_least", limit.next == ClientLimit::Next::kNotTried}, {"key", limit.key}};
+    }
   }
   if (assessment.trials) all["fixes"] = trials_json(*assessment.trials);
   return all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";

@@ -14,6 +14,7 @@
 #include "reports/assess/alert_findings.h"
 #include "reports/assess/chart_causes.h"
 #include "reports/assess/finding_cause.h"
+#include "reports/assess/postgres_findings.h"
 #include "reports/format/figures.h"
 #include "reports/outage/parts.h"
 #include "reports/run/known_defects.h"
@@ -193,7 +194,8 @@ std::string FailureOutcome::lost_text() const {
 }
 
 std::string_view AssessFinding::kind_name() const {
-  constexpr std::array kNames{"data", "stayed_down", "failing_before_any_fault", "stall", "no_alert", "outage"};
+  constexpr std::array kNames{"data",   "stayed_down", "failing_before_any_fault", "stall", "no_alert",
+                              "outage", "limit"};
   return kNames.at(std::to_underlying(kind));
 }
 
@@ -216,7 +218,10 @@ std::vector<FailureOutcome> outcomes_of(const matrix::MatrixResult& result, cons
     }
     if (report) {
       RunAssessor(*report, *attempt, outcome).assess();
-      add_causes(outcome, report->record.setup, logs_since_fault(folder / attempt->folder, *report));
+      const LogSearch was_logged = logs_since_fault(folder / attempt->folder, *report);
+      add_client_limits(report->client_limits, outcome);
+      add_stranded_patroni(was_logged, outcome);
+      add_causes(outcome, report->record.setup, was_logged);
       add_chart_causes(*report, outcome);
     }
     // Such as a failed clean-up, or a server that did not come up.

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "harness/document/written_key.h"
+#include "harness/history/events.h"
 #include "harness/result/run_record.h"
 #include "matrix/result.h"
 #include "reports/assess/tested_system.h"
@@ -18,7 +19,7 @@ struct FindingCause {
 
 struct AssessFinding {
   // In the order of their rank.
-  enum class Kind : std::uint8_t { kData, kStayedDown, kFailingBefore, kStall, kNoAlert, kOutage };
+  enum class Kind : std::uint8_t { kData, kStayedDown, kFailingBefore, kStall, kNoAlert, kOutage, kLimit };
 
   Kind kind = Kind::kOutage;
   std::string failure;       // "postgres-dies"
@@ -54,6 +55,7 @@ struct FailureOutcome {
   ClientPath path = {};                                 // of its load
   std::vector<RunRecord::Platform::Fact> remarks = {};  // the warnings about its platform
   std::vector<std::string> not_tested = {};             // the alerts that it could not test
+  std::vector<ClientLimit> client_limits = {};
 
   // "at least 31 s", "no verdict"
   [[nodiscard]] std::string down_text() const;

@@ -46,6 +46,7 @@ struct Report {
   std::vector<language::LostLeader> lost_leaders = {};
   std::map<std::string, double> down_before_fault_s = {};  // by workload; see early_outage.h
   std::vector<std::string> undeclared_defects = {};        // see known_defects.h
+  std::vector<ClientLimit> client_limits = {};
 };
 
 // Names inside a run folder.
