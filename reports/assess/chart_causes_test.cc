@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "reports/assess/chart_fixes.h"
 #include "reports/run/report.h"
 
 namespace chamber {
@@ -28,7 +29,11 @@ class ChartCauses : public testing::Test {
                            .cause = "it waits",
                            .timer_s = 180,
                            .field = "spec.smartShutdownTimeout",
-                           .edit = {.key = "cluster.smartShutdownTimeout", .advice = "Set it in values.yaml."}};
+                           .value = "0",
+                           .edit = {.key = "cluster.smartShutdownTimeout",
+                                    .advice = "Set it in values.yaml.",
+                                    .snippet = "cluster:\n  smartShutdownTimeout: 0\n",
+                                    .set = "values.db.cluster.smartShutdownTimeout=0"}};
 };
 
 TEST_F(ChartCauses, NeedTheirFailureAndTheirEvidence) {
@@ -60,6 +65,30 @@ TEST_F(ChartCauses, OnlyUnconfirmedWarningsRemainAndEachOnce) {
   warn({}, "secrets", "Pod sso/sso-y2");
   const FailureOutcome deleted = assessed("postgres-pod-deleted", outage_, {{OutagePhase::kShutdown, 0, 180}});
   EXPECT_THAT(unconfirmed_warnings({other, deleted}), testing::ElementsAre("secrets (Pod sso/sso-x1)"));
+}
+
+TEST_F(ChartCauses, AConfirmedWeaknessIsTriedAgainstEveryFailureOfItsServer) {
+  warn(shutdown_);
+  std::vector<FailureOutcome> all{assessed("postgres-dies", outage_), assessed("vault-dies", outage_)};
+  EXPECT_THAT(chart_fixes(all, {}), testing::IsEmpty());
+  all.push_back(assessed("postgres-pod-deleted", outage_, {{OutagePhase::kShutdown, 0, 180}}));
+  const std::vector<FixProposal> fixes = chart_fixes(all, {"postgres-dies", "postgres-stalls", "vault-stalls"});
+  ASSERT_EQ(fixes.size(), 1U);
+  EXPECT_THAT(fixes.front().failures, testing::ElementsAre("postgres-dies", "postgres-pod-deleted"));
+  EXPECT_THAT(fixes.front().not_tried, testing::ElementsAre("postgres-stalls"));
+  EXPECT_THAT(fixes.front().overrides, testing::ElementsAre(shutdown_.edit.set));
+  EXPECT_EQ(fixes.front().instructions.at(0).snippet, shutdown_.edit.snippet);
+
+  const auto read_back = [&](std::optional<std::size_t> fix, bool is_cured) {
+    FailureOutcome outcome = all.front();
+    if (is_cured) outcome.remarks.clear();
+    read_back_chart_fixes(all, fixes, {fix, "postgres-dies"}, outcome);
+    return outcome.no_verdict;
+  };
+  EXPECT_EQ(read_back(0, true), "");
+  EXPECT_EQ(read_back(std::nullopt, false), "");
+  EXPECT_THAT(read_back(0, false), testing::HasSubstr("did not have `spec.smartShutdownTimeout: 0`"));
+  EXPECT_THAT(read_back(std::nullopt, true), testing::HasSubstr("still had"));
 }
 
 }  // namespace
