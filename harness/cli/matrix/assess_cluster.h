@@ -29,7 +29,7 @@ class AssessCluster final : public matrix::SharedCell {
   AssessCluster(const AssessCluster&) = delete;
   AssessCluster& operator=(const AssessCluster&) = delete;
 
-  // The plan in an order that needs few installations, with estimates that include them.
+  // The plan in an order that needs few installations, with estimates that include them. Once for a plan.
   [[nodiscard]] Result<matrix::Plan> arranged(matrix::Plan plan);
   // For the cluster as the last case left it, with that case's values. Empty when there is no cluster.
   [[nodiscard]] std::filesystem::path kubeconfig() const;

@@ -104,6 +104,10 @@ Result<CaseNeeds> needs_of_case(const matrix::Case& test, const language::Catalo
   return needs;
 }
 
+Result<language::Plan> plan_of_case(const matrix::Case& test, const language::Catalogue& catalogue) {
+  return CHAMBER_TRY(run_of_case(test, catalogue)).plan;
+}
+
 Result<std::vector<std::string>> case_warnings(const matrix::Case& test, const language::Catalogue& catalogue) {
   const CaseRun asked = CHAMBER_TRY(run_of_case(test, catalogue));
   if (asked.on != kLocal && asked.on != kKind) return std::vector<std::string>();

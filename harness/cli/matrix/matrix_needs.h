@@ -29,6 +29,8 @@ struct CaseNeeds {
 [[nodiscard]] Result<CaseNeeds> needs_of_case(const matrix::Case& test, const language::Catalogue& catalogue,
                                               const CommonOptions& common, Targets& targets);
 
+[[nodiscard]] Result<language::Plan> plan_of_case(const matrix::Case& test, const language::Catalogue& catalogue);
+
 // The warnings that `chamber run` would print for the case. kInput for a version that no machine can run.
 [[nodiscard]] Result<std::vector<std::string>> case_warnings(const matrix::Case& test,
                                                              const language::Catalogue& catalogue);

@@ -14,7 +14,8 @@
 namespace chamber {
 namespace {
 
-constexpr std::size_t kMostLines = 12;  // of running cases
+constexpr std::size_t kMostLines = 12;                          // of running cases
+constexpr Duration kLongestSilence = std::chrono::seconds(50);  // without a terminal
 
 std::size_t terminal_width() {
   winsize size{};
@@ -49,6 +50,7 @@ void MatrixView::clear() {
 void MatrixView::line(const std::string& text) {
   if (style_ == ProgressStyle::kQuiet || style_ == ProgressStyle::kJson) return;
   clear();
+  last_line_ = now();
   std::fputs(fmt::format("{:7.1f}s  {}\n", seconds(now() - begin_), text).c_str(), stderr);
   draw();
 }
@@ -106,7 +108,16 @@ void MatrixView::note(const std::string& text) {
 }
 
 void MatrixView::look(const matrix::Progress& progress) {
+  const bool is_new_step = !progress.preparing.empty() && progress.preparing != progress_.preparing;
   progress_ = progress;
+  if (is_new_step) line(fmt::format("{:13} {}", "cluster", escape_terminal(progress.preparing)));
+  if (style_ == ProgressStyle::kPlain && now() > last_line_ + kLongestSilence) {
+    std::string doing = progress.preparing;
+    if (!progress.running.empty()) doing = names_.of(progress.running.front().id);
+    if (progress.running.size() > 1) doing += fmt::format(" and {} more", progress.running.size() - 1);
+    line(fmt::format("{:13} {}{}{} of {} done, about {} left", "running", escape_terminal(doing),
+                     doing.empty() ? "" : "; ", progress.done, progress.total, seconds_text(progress.remaining_s)));
+  }
   draw();
 }
 

@@ -38,6 +38,7 @@ class MatrixView : public matrix::JobWatcher {
   ProgressStyle style_;
   CaseNames names_;
   Instant begin_;
+  Instant last_line_ = now();
   FindingsOf findings_of_;
   matrix::Progress progress_;
   std::size_t ended_ = 0;
