@@ -139,7 +139,9 @@ std::optional<OutageExplanation> explain_stale_endpoint(const RunEvidence& run, 
   // The new holder must have served some connections from the start.
   if (ready.at_s <= outage.start_s || *outage.complete_s > ready.at_s - outage.start_s + kRoleLagS) return std::nullopt;
   const auto death = std::ranges::find_if(run.faults, [&](const RunEvidence::Fault& fault) {
-    return fault.takes_away && fault.targets(term.holder) && fault.overlaps(ready.at_s, ready.at_s);
+    // A holder that is only cut off may stay ready, and would then be an endpoint with any setting.
+    return fault.takes_away && fault.effects.ends_processes && fault.targets(term.holder) &&
+           fault.overlaps(ready.at_s, ready.at_s);
   });
   if (death == run.faults.end() || has_other_fault(run, term, ready.at_s, std::min(outage.end_s, death->undo_s)))
     return std::nullopt;

@@ -73,7 +73,7 @@ void add_changes_to_platform(const RunRecord::Platform& platform, RunSetup& setu
       setup.differences.push_back({remark.seen_in, text, "", matches(text, of_figures)});
     } else if (affected.harm == Harm::kDataLoss) {
       // No difference, but "no data was lost" would mislead without it.
-      setup.differences.push_back({remark.seen_in, "warning: " + remark.text, affected.component, true});
+      setup.differences.push_back({remark.seen_in, "warning: " + remark.text, affected.component, true, remark.text});
     }
   }
 }
