@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "fixtures/components/metrics/monitors.h"
+#include "fixtures/components/metrics/monitors.h"  // house: it reads the platform's rules
 #include "harness/base/text.h"
 #include "harness/cell/substrates.h"
 #include "harness/document/json_value.h"
