@@ -80,6 +80,35 @@ class StoreWithRestores {
   std::vector<Write> kept_;
 };
 
+// The replicas lag from 10 s, the primary dies at 20 s, and the writes from `oldest_ms` on are lost.
+bool is_lower_bound(std::int64_t oldest_ms, const std::map<std::size_t, Duration>& lags) {
+  const FaultId lag{.name = "partition", .kind = "partition", .index = 0};
+  const FaultId death{.name = "kill", .kind = "kill", .index = 1};
+  HistoryBuilder built;
+  built.event(10'000, FaultStart{lag});
+  built.event(10'050, FaultProved{lag});
+  std::vector<std::int64_t> kept;
+  for (std::int64_t at = 100; at < 20'000; at += 100) {
+    built.add("w", 0, Function::kAppend, 0, at, at - 5, at);
+    if (at < oldest_ms) kept.push_back(at);
+  }
+  built.event(20'000, FaultStart{death});
+  built.event(50'000, FaultEnd{death});
+  built.event(50'000, FaultEnd{lag});
+  built.add("w", 1, Function::kRead, 0, {}, 51'000, 51'005).final = true;
+  built.history().set_payload(built.history().operations.back(), kept);
+  const History& history = built.history();
+  const LossRules rules{.workload = "w", .lags = lags};
+  return measure_losses(history, write_lives(history, "w"), rules).at(0).figures(history, rules).at_least;
+}
+
+TEST(Losses, OneAsLongAsTheInjectedLagIsALowerBound) {
+  EXPECT_TRUE(is_lower_bound(10'100, {{0, Duration::max()}}));
+  EXPECT_FALSE(is_lower_bound(15'000, {{0, Duration::max()}})) << "the servers limited it";
+  EXPECT_TRUE(is_lower_bound(18'000, {{0, std::chrono::seconds(2)}})) << "a delay of 2 s";
+  EXPECT_FALSE(is_lower_bound(10'100, {})) << "that fault made no replica lag";
+}
+
 TEST(Losses, EachOfSeveralHasItsCauseItsCountAndItsLength) {
   for (const std::uint64_t seed : test_seeds()) {
     Random random(seed);

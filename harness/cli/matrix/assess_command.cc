@@ -101,7 +101,7 @@ class Assessor {
   }
 
   Result<Assessment> assessment_of(const RanMatrix& ran) const {
-    Assessment all{outcomes_of(ran.result, ran.folder), what_was_tested(ran.result.cases), ran.result};
+    Assessment all = stored_assessment(ran.result, ran.folder);
     all.not_tested.insert_range(all.not_tested.begin(), not_tested_in(ran.result, catalogue_));
     if (const std::string why = CHAMBER_TRY(matrix::why_no_alert_is_tested(request_)); !why.empty())
       all.not_tested.push_back(fmt::format("No alert was tested, because {}.", why));

@@ -12,6 +12,7 @@
 #include "harness/base/home.h"
 #include "harness/base/text.h"
 #include "harness/base/whole_file.h"
+#include "harness/cli/matrix/assess_needs.h"
 #include "harness/cli/matrix/matrix_files.h"
 #include "harness/cli/matrix/matrix_needs.h"
 #include "harness/cli/matrix/matrix_view.h"
@@ -25,6 +26,7 @@
 #include "harness/session/client/cell_client.h"
 #include "harness/session/typed.h"
 #include "harness/session/wire_format.h"
+#include "matrix/assess/assessment.h"
 #include "matrix/environments/choice.h"
 #include "matrix/job/job.h"
 #include "matrix/job/shard_pod.h"
@@ -35,6 +37,7 @@
 #include "matrix/plan/scenario_digest.h"
 #include "matrix/run/journal.h"
 #include "matrix/run/run.h"
+#include "reports/assess/assess_report.h"
 #include "reports/format/escape.h"
 #include "reports/format/figures.h"
 #include "reports/matrix/downtime_report.h"
@@ -345,6 +348,18 @@ bool holds_merged_result(const fs::path& folder) {
   return result && fs::exists(folder / kMatrixHtmlFile, problem) && std::ranges::none_of(result->cases, ran_here);
 }
 
+// The shards of an assessment get its page too. Returns whether they were such.
+Result<bool> write_merged_assessment(const matrix::MatrixResult& merged, const fs::path& out) {
+  const auto is_standard = [](const matrix::CaseResult& test) {
+    return !test.values.empty() && test.values.back().starts_with(matrix::kAssessFamily);
+  };
+  if (merged.matrix != "assess" || !std::ranges::all_of(merged.cases, is_standard)) return false;
+  Assessment all = stored_assessment(merged, out);
+  all.not_tested.insert_range(all.not_tested.begin(), not_tested_in(merged, CHAMBER_TRY(language::Catalogue::open())));
+  CHAMBER_CHECK(write_assessment(all, out));
+  return true;
+}
+
 Result<int> merge(const MatrixOptions& options) {
   if (options.in.empty()) return fail(ErrorKind::kInput, "name the directories of the shards to merge");
   const fs::path out = fs::absolute(options.out.empty() ? "merged" : options.out);
@@ -364,7 +379,9 @@ Result<int> merge(const MatrixOptions& options) {
   matrix::MatrixResult merged = CHAMBER_TRY(matrix::merge(plan, std::move(shards)));
   CHAMBER_CHECK(create_output_directory(out, holds_merged_result));
   CHAMBER_CHECK(write_reports(merged, out));
+  const bool is_assessment = CHAMBER_TRY(write_merged_assessment(merged, out));
   print_result(merged, out, options.common);
+  if (is_assessment && !options.common.json) fmt::print("findings: {}\n", (out / "assess.html").string());
   return merged.exit_code();
 }
 

@@ -58,12 +58,17 @@ class AssessTest : public ProjectTest {
 TEST_F(AssessTest, RanksLostRowsFirstAndLeadsToATest) {
   add_file("patroni.yml", "ttl: 20\nloop_wait: 1\nretry_timeout: 3\npostgresql: {use_pg_rewind: true}\n");
   add_environment("files: {patroni: patroni.yml}");
-  const Ended ended = chamber({"assess", "--only", "postgres-lags-and-dies", "--only", "postgres-stalls"});
+  const Ended ended =
+      chamber({"assess", "--only", "postgres-lags-and-dies", "--only", "postgres-stalls", "--out", root_ / "assessed"});
   EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
   EXPECT_THAT(ended.out,
-              ContainsRegex("1. data +The PostgreSQL primary dies while its standbys lag. [0-9]+ acknowledged"));
-  EXPECT_THAT(ended.out, HasSubstr("patroni.yml"));
+              ContainsRegex("1. data +The PostgreSQL primary dies while its standbys lag. At least [0-9]+ "));
   EXPECT_THAT(ended.out, ContainsRegex("stalls for 2 s +[0-9.]+ s +0\n"));
+  EXPECT_EQ(chamber({"matrix", "merge", root_ / "assessed", "--out", root_ / "merged"}).code, 1);
+  for (const char* const folder : {"assessed", "merged"})
+    EXPECT_THAT(text_of(root_ / folder / "assess.html"), HasSubstr("patroni.yml has no <code>synchronous_mode</code>"));
+  const fs::path rules = write("rules.yaml", "name: a\nabout: A test.\nrules: [{rule: rpo, at_most: 1m}]\n");
+  EXPECT_THAT(chamber({"gate", root_ / "assessed", "--rules", rules}).out, HasSubstr("worst loss at least"));
   const Ended copied = chamber({"new", "ours", "--from", "assess/postgres-dies", "--at-most", "45s"});
   ASSERT_EQ(copied.code, 0) << copied.err;
   EXPECT_THAT(chamber({"describe", "ours"}).out, ContainsRegex("at_most +45s"));
