@@ -24,7 +24,9 @@ std::string trial_side_text(TrialMeasure measure, const TrialFigure::Side& side)
     case TrialMeasure::kLoss: {
       std::vector<double> losses = side.values;
       std::erase(losses, 0);
-      return some == 0 ? "none lost" : plural(static_cast<std::uint64_t>(median(losses)), "write") + " lost" + share;
+      if (some == 0) return "none lost";
+      return fmt::format("{}{} lost{}", side.bounds() > 0 ? "at least " : "",
+                         plural(static_cast<std::uint64_t>(median(losses)), "write"), share);
     }
     case TrialMeasure::kStayedDown:
       return some == 0 ? "came back" : "stayed down" + share;
@@ -115,8 +117,10 @@ std::vector<std::string> trial_gaps(const FixTrial& trial) {
 
 std::vector<std::string> commands_of_instruction(const FixProposal::Instruction& step, const FixProposal& fix) {
   std::vector<std::string> commands = step.commands;
-  if (step.names_patch && !fix.patch_file.empty())
-    commands.insert(commands.begin(), "git apply --unidiff-zero " + shell_word(fix.patch_file));
+  if (!step.names_patch || fix.patch_file.empty()) return commands;
+  const std::string directory = fix.patch_directory.empty() ? "" : " -C " + shell_word(fix.patch_directory);
+  commands.insert(commands.begin(),
+                  fmt::format("git{} apply --unidiff-zero {}", directory, shell_word(fix.patch_file)));
   return commands;
 }
 
@@ -137,7 +141,7 @@ void add_one_trial(Document& document, const FixTrial& trial, int& commands) {
   document.pair("No verdict", Lines().add(trial_gaps(trial), Phrase::kPlain));
   if (verdict == FixVerdict::kDidNotHelp || verdict == FixVerdict::kNoVerdict) return;
   for (const FixProposal::Instruction& step : fix.instructions) {
-    document.pair(step.label, {step.text, {step.snippet, Phrase::kOutput}});
+    document.pair(step.label, {{step.text, Phrase::kProse}, {step.snippet, Phrase::kOutput}});
     for (const std::string& command : commands_of_instruction(step, fix))
       document.command(fmt::format("fix-command-{}", ++commands), command);
   }

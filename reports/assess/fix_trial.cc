@@ -28,7 +28,7 @@ TrialSide side_of_trial(const std::vector<FailureOutcome>& runs, TrialMeasure me
     };
     // Lost data counts whatever else went wrong in the run.
     if (measure == TrialMeasure::kLoss && has(Found::kData)) {
-      add(static_cast<double>(std::max<std::uint64_t>(1, run.lost.value_or(0))));
+      add(static_cast<double>(std::max<std::uint64_t>(1, run.lost.value_or(0))), run.loss_is_lower_bound);
     } else if (!run.no_verdict.empty() || has(Found::kFailingBefore)) {
       continue;
     } else if (measure == TrialMeasure::kLoss) {

@@ -27,6 +27,7 @@ struct FixProposal {
   std::vector<std::string> set = {};           // the change as for --set, or as a chart's values
   std::vector<Instruction> instructions = {};  //
   std::string patch = {};                      // for `git apply --unidiff-zero`; may be empty
+  std::string patch_directory = {};            // from which it applies; empty: the current one
   std::string patch_file = {};                 // where it was written
   std::vector<std::string> overrides = {};     // as for --set: they make a run apply the fix
 };

@@ -37,17 +37,15 @@ bool is_worth_more_runs(const TrialFigure& figure, const FixTrial& trial) {
 }
 
 WantedRuns runs_wanted_by(const TrialRow& row, const FixTrial& trial) {
-  if (row.with.empty()) return {};
-  const bool is_own = row.failure == trial.fix.failure;
   const std::size_t fewest = runs_needed(kChance);
-  const std::size_t made = std::min(row.with.size(), row.without.size());
+  if (row.with.empty()) return row.failure == trial.fix.failure ? WantedRuns{fewest, fewest} : WantedRuns();
   // If the fix cannot be applied, every run says the same.
-  if (std::ranges::none_of(trial.rows, &TrialRow::typical_with)) return {1, is_own ? 2U : 1U};
+  if (std::ranges::none_of(trial.rows, &TrialRow::typical_with)) return {};
+  const std::size_t made = std::min(row.with.size(), row.without.size());
   WantedRuns wanted;
   const auto want = [&](std::size_t without, std::size_t with) {
     wanted = {std::max(wanted.without, without), std::max(wanted.with, with)};
   };
-  if (is_own) want(fewest, fewest);
   for (const TrialFigure& figure : row.figures) {
     if (figure.effect == FixEffect::kNoVerdict) {
       const auto again = [&](const TrialFigure::Side& side, std::size_t runs) {

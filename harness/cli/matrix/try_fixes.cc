@@ -2,9 +2,8 @@
 
 #include <ranges>
 
-#include "harness/cell/substrates.h"
+#include "harness/cli/matrix/fix_proposals.h"
 #include "harness/session/client/cell_client.h"
-#include "matrix/assess/fixes.h"
 #include "reports/assess/fix_report.h"
 #include "reports/format/figures.h"
 
@@ -58,23 +57,26 @@ Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>&
 }  // namespace
 
 Result<std::vector<FixProposal>> fixes_that_apply(const Assessment& all, const matrix::AssessRequest& request) {
-  std::vector<FixProposal> proposals;
-  if (names_platform(request.on)) return proposals;
-  for (const matrix::CandidateFix& fix : CHAMBER_TRY(matrix::candidate_fixes())) {
-    for (const AssessFinding& finding : ranked_findings(all.outcomes)) {
-      if (fix.finding != finding.kind_name() || !std::ranges::contains(fix.failures, finding.failure)) continue;
-      proposals.push_back({.title = fix.write,
-                           .failure = finding.failure,
-                           .failures = {finding.failure},
-                           .set = fix.set,
-                           .overrides = fix.set});
-      break;
-    }
-  }
-  return proposals;
+  return proposals_for(all.outcomes, request);
 }
 
 Result<void> try_fixes(Assessment& all, const AssessedWith& with) {
+  std::vector<std::string> fitting;
+  for (const matrix::Case& test : CHAMBER_TRY(with.plan_of(with.request)).cases)
+    fitting.push_back(test.values.back().substr(matrix::kAssessFamily.size()));
+  std::ranges::sort(fitting);
+  all.fixes.clear();
+  // A trial takes longer than the assessment, so each server gets only a few.
+  constexpr int kMostTrials = 3;
+  std::map<std::string, int> trials;
+  for (FixProposal& fix : CHAMBER_TRY(proposals_for(all.outcomes, with.request, fitting))) {
+    if (++trials[fix.failure.substr(0, fix.failure.find('-'))] <= kMostTrials) {
+      all.fixes.push_back(std::move(fix));
+    } else {
+      all.not_tested.push_back(fmt::format("the fix {}, because {} others came first; --only {} --try-fixes tries it",
+                                           fix.title, kMostTrials, fix.failure));
+    }
+  }
   int round = 0;
   return try_proposals(all, with.folder, [&](const std::vector<TrialRun>& runs) {
     ++round;
