@@ -5,6 +5,7 @@
 
 #include "harness/cell/substrates.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/matrix/assess_cluster.h"
 #include "harness/cli/matrix/assess_fit.h"
 #include "harness/cli/matrix/assess_input.h"
 #include "harness/cli/matrix/assess_needs.h"
@@ -38,6 +39,8 @@ class Assessor {
     CHAMBER_CHECK(keep_selected_failures(plan, options_.only));
     if (plan.cases.empty())
       return fail(ErrorKind::kInput, "no standard failure fits; `chamber doctor --on {}` says why", request_.on);
+    options_.cluster = CHAMBER_TRY(AssessCluster::of(request_.on, options_.common, catalogue_));
+    if (options_.cluster) plan = CHAMBER_TRY(options_.cluster->arranged(std::move(plan)));
     CHAMBER_CHECK(prepare_machine(plan, catalogue_, options_, targets_));
     if (request_.on == kLocal) matrix::hasten_first_finding(plan);
     if (options_.plan_only) {
@@ -61,6 +64,7 @@ class Assessor {
       CHAMBER_CHECK(write_assessment(assessment, ran.folder));
     }
     print(assessment, ran.folder);
+    if (options_.cluster) CHAMBER_CHECK(options_.cluster->close());
     return interrupted() ? exit_code_of(ErrorKind::kInterrupted) : ran.result.exit_code();
   }
 

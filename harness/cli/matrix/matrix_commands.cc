@@ -12,6 +12,7 @@
 #include "harness/base/home.h"
 #include "harness/base/text.h"
 #include "harness/base/whole_file.h"
+#include "harness/cli/matrix/assess_cluster.h"
 #include "harness/cli/matrix/assess_needs.h"
 #include "harness/cli/matrix/matrix_files.h"
 #include "harness/cli/matrix/matrix_needs.h"
@@ -422,6 +423,7 @@ Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& opt
   }
   running.changed = [&](const matrix::Case& test) { return digests.changed(test); };
   running.interrupted = [] { return interrupted(); };
+  running.shared = options.cluster.get();
   running.staggers = options.assess.staggers;
   print_setups(made, catalogue, options.common);
   MatrixView view(options.common.json ? ProgressStyle::kQuiet : default_progress_style(), made);
