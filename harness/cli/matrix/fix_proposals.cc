@@ -11,6 +11,7 @@
 #include "harness/cell/substrates.h"
 #include "matrix/assess/fix_edits.h"
 #include "matrix/environments/server_files.h"
+#include "reports/assess/chart_fixes.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -130,8 +131,8 @@ Result<std::optional<FixProposal>> proposal_for(const FindingToCure& cure, const
 Result<std::vector<FixProposal>> proposals_for(const std::vector<FailureOutcome>& outcomes,
                                                const matrix::AssessRequest& request,
                                                const std::vector<std::string>& fitting) {
+  if (names_platform(request.on)) return chart_fixes(outcomes, fitting);
   std::vector<FixProposal> proposals;
-  if (names_platform(request.on)) return proposals;
   const std::vector<matrix::CandidateFix> candidates = CHAMBER_TRY(matrix::candidate_fixes());
   std::vector<FindingToCure> cures;
   for (const matrix::CandidateFix& fix : candidates) {

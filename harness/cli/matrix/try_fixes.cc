@@ -4,6 +4,7 @@
 
 #include "harness/cli/matrix/fix_proposals.h"
 #include "harness/session/client/cell_client.h"
+#include "reports/assess/chart_fixes.h"
 #include "reports/assess/fix_report.h"
 #include "reports/format/figures.h"
 
@@ -27,6 +28,7 @@ Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>&
       test.shares.reset();
       test.arguments.insert(test.arguments.end(), {"--set", "shift=" + run.shift()});
       if (!run.fix) continue;
+      test.says.reset();  // it is the digest of the scenario without the fix
       constexpr double kLongestRollOutS = 600;
       test.limit_s += kLongestRollOutS;
       for (const std::string& one : all.fixes.at(*run.fix).overrides)
@@ -49,6 +51,7 @@ Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>&
     if (test == ran.result.cases.end()) return fail(ErrorKind::kHarness, "the trial has no run of {}", run.failure);
     one.cases = {*test};
     FailureOutcome& outcome = outcomes.emplace_back(outcomes_of(one, ran.folder).at(0));
+    read_back_chart_fixes(all.outcomes, all.fixes, run, outcome);
     if (!outcome.link.empty()) outcome.link.insert(0, name + "/");
   }
   return outcomes;
