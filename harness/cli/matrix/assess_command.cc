@@ -73,7 +73,11 @@ class Assessor {
                                                    const std::filesystem::path& folder) {
     const matrix::MatrixResult alone{.matrix = "", .about = "", .digest = "", .cases = {test}};
     std::vector<std::string> lines;
-    for (const AssessFinding& finding : ranked_findings(outcomes_of(alone, folder))) lines.push_back(finding.text);
+    const Assessment all = stored_assessment(alone, folder);
+    for (const AssessFinding& finding : ranked_findings(all.outcomes)) {
+      const std::string cause = cause_text(finding, all);
+      lines.push_back(finding.text + (cause.empty() ? "" : " " + cause));
+    }
     return lines;
   }
 
