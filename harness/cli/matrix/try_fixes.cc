@@ -2,6 +2,7 @@
 
 #include <ranges>
 
+#include "harness/cli/matrix/assess_cluster.h"
 #include "harness/cli/matrix/fix_proposals.h"
 #include "harness/session/client/cell_client.h"
 #include "reports/assess/chart_fixes.h"
@@ -35,6 +36,7 @@ Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>&
         test.arguments.insert(test.arguments.end(), {"--set", one});
     }
   }
+  if (with.options.cluster) plan = CHAMBER_TRY(with.options.cluster->arranged(std::move(plan)));
   MatrixOptions options = with.options;
   options.out = with.folder / name;
   options.shard = "1/1";
