@@ -239,6 +239,7 @@ RunAnswer assembled_answer(const Report& report, const Conclusion& conclusion, c
   }
   add("Overload", report.overload);
   add("Test", test);
+  add("Operator", report.help.text);
   add("No failover", no_failover_sentences(report));
   const std::string further = further_failures(report.verdict, answer.headline, !step.sentence.empty());
   add("Downtime", downtime_sentences(report, answer.headline + further));

@@ -34,6 +34,7 @@ std::string render_assessment_json(const Assessment& assessment) {
                                {"lost_writes", or_null(one.lost)},
                                {"lost_at_least", one.loss_is_lower_bound},
                                {"alert", one.alert},
+                               {"operator_work", one.operator_work},
                                {"no_verdict", one.no_verdict}});
     for (const ClientLimit& limit : one.client_limits) {
       all["failures"].back()[limit.in_transaction ? "transactions" : "clients"] = {

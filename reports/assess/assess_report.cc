@@ -34,6 +34,13 @@ void add_findings(Document& document, const Assessment& all, bool is_brief) {
   for (const std::string& warning : distinct_warnings(all.outcomes)) document.text({{warning, Phrase::kProse}});
 }
 
+void add_operator_work(Document& document, const Assessment& all) {
+  document.heading("operator", "Where chamber did an operator's work");
+  for (const FailureOutcome& one : all.outcomes) {
+    if (!one.operator_work.empty()) document.text(one.about + " " + one.operator_work);
+  }
+}
+
 void add_gaps(Document& document, const Assessment& all) {
   std::vector<std::string> open;
   for (const FailureOutcome& one : all.outcomes) {
@@ -89,6 +96,7 @@ Document assessment_as(const Assessment& all, AssessmentForm form) {
   }
   add_findings(document, all, form == AssessmentForm::kTerminal);
   if (form != AssessmentForm::kPage) add_failure_table(document, all, false);
+  add_operator_work(document, all);
   if (all.trials) add_trials(document, all);
   add_gaps(document, all);
   add_what_was_tested(document, all, form);

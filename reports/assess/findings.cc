@@ -37,6 +37,7 @@ class RunAssessor {
 
   void assess() {
     if (workload_ != nullptr) measure();
+    outcome_.operator_work = report_.help.text;
     for (const SetupDifference& one : report_.record.setup.differences) {
       if (!one.warning.empty() && !report_.record.platform)
         outcome_.warnings.push_back(fmt::format("{}: {}", one.source, one.warning));
@@ -119,6 +120,10 @@ class RunAssessor {
     for (const Symptom& symptom : symptoms) {
       if (symptom.kind == ViolationClass::kLost && !losses_of(report_.verdict).empty()) continue;
       if (symptom.check->is(kEventsSeenCheck) && stayed_down_) continue;
+      if (symptom.check->is(kSelfHeals) && report_.help.has_stayed_sealed) {
+        add_stayed_sealed();
+        continue;
+      }
       const FindingKind kind = symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown;
       add(kind, symptom.check->is(kSelfHeals) ? outcome_.down_s.value_or(0) : 0,
           symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
@@ -126,6 +131,15 @@ class RunAssessor {
       add_sentence(outcome_.findings.back().text, report_.server_state);
       blame_longest_part(outcome_.findings.back());
     }
+  }
+
+  void add_stayed_sealed() {
+    AssessFinding& found =
+        add(FindingKind::kStayedDown, outcome_.down_s.value_or(0),
+            "Vault stays sealed until people arrive: clients were not served until chamber entered the key shares.");
+    found.is_outage = true;
+    found.setting = "stack.vault.seal";
+    found.value = "shamir";
   }
 
   void add_failover_at_stall() {

@@ -56,6 +56,7 @@ struct FailureOutcome {
   std::vector<RunRecord::Platform::Fact> remarks = {};  // the warnings about its platform
   std::vector<std::string> not_tested = {};             // the alerts that it could not test
   std::vector<ClientLimit> client_limits = {};
+  std::string operator_work = {};  // see OperatorWork::text
 
   // "at least 31 s", "no verdict"
   [[nodiscard]] std::string down_text() const;

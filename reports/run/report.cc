@@ -97,6 +97,7 @@ void add_history(const History& history, const std::filesystem::path& folder, Re
     if (!std::ranges::contains(report.remarks, remark.text)) report.remarks.push_back(remark.text);
   }
   for (const auto& [at, one] : history.all<ClientLimit>()) report.client_limits.push_back(one);
+  report.help = operator_work(history);
   report.resources = resource_report(history);
   report.errors = error_examples(history);
   report.lost_leaders = language::lost_leaders(history, report.plan.failover_rules);

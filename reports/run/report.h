@@ -16,6 +16,7 @@
 #include "reports/evidence/error_examples.h"
 #include "reports/evidence/failed_requests.h"
 #include "reports/evidence/named_faults.h"
+#include "reports/evidence/operator_work.h"
 #include "reports/evidence/resources.h"
 #include "reports/run/plan_values.h"
 #include "reports/run/server_logs.h"
@@ -41,6 +42,7 @@ struct Report {
   std::vector<AlertRuleTimeline> alert_rules = {};
   std::vector<Unscraped> unscraped = {};
   std::vector<std::string> remarks = {};  // see RunRemark
+  OperatorWork help = {};
   std::vector<RequestGroup> requests = {};
   std::string server_state = {};
   std::vector<language::LostLeader> lost_leaders = {};
