@@ -15,6 +15,8 @@ CPU_CHECK = "harness in time"
 LACKED_CPU = "inconclusive because of it: "
 LACKED_SERVER = "`chamber servers get "
 TIMED_OUT = 124  # the exit code of timeout(1)
+# With the default settings these fail, as they should.
+HEALTHY_WITH = {"assess/vault-loses-power": {"stack.vault.seal": ["transit"]}}
 
 
 def checks_not_passed(report: dict[str, Any]) -> list[dict[str, Any]]:
@@ -121,8 +123,10 @@ class Scenario:
         return f"{self.scenario} on {self.substrate}, {self.system}{', installed' if self.is_installed else ''}"
 
     def attempt(self, number: int, folder: pathlib.Path, deadline: float | None) -> Result:
-        axes = {"environment": ["as-written"], "configuration": ["minimal"], "substrate": [self.substrate],
+        axes: dict[str, Any] = {"environment": ["as-written"], "configuration": ["minimal"], "substrate": [self.substrate],
                 "system": [self.system], "scenario": [self.scenario]}
+        if self.system == "healthy" and self.scenario in HEALTHY_WITH:
+            axes["vary"] = HEALTHY_WITH[self.scenario]
         file = folder / f"{file_name(str(self))}-{number}.yaml"
         file.write_text(json.dumps({"name": "one-scenario", "about": "A built-in scenario as it is written.", "axes": axes,
                                     "accept_defects": [self.scenario]}))

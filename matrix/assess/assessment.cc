@@ -11,6 +11,7 @@
 #include "harness/document/json_value.h"
 #include "harness/document/parse.h"
 #include "matrix/assess/alerts.h"
+#include "matrix/assess/key_service.h"
 #include "matrix/plan/stack_overrides.h"
 #include "scenarios/language/times/limit_scope.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -80,17 +81,7 @@ std::vector<std::string> fit_to_nodes(const std::string& name, const language::S
   const language::ResolvedComponent* const hit = stack.find(component_named_by(**first.target));
   if (hit == nullptr) return {};
   // Where no other node can take over, the clients would wait for the whole of the fault.
-  if (first.until && *hit->tolerates == 0) {
-    std::vector<std::string> overrides{"steps[0].for=30s"};
-    // A partition leaves out the clients, and a single node has no peers that would send them elsewhere.
-    if (*first.kind != "partition" || *hit->nodes > 1 || hit->name != "vault") return overrides;  // house: no proxy
-    std::vector<std::string> others{language::kClients};
-    for (const language::ResolvedComponent& one : stack.components) {
-      if (&one != hit) others.push_back(one.name + ".all");
-    }
-    overrides.push_back(fmt::format("steps[0].to=[{}]", fmt::join(others, ", ")));
-    return overrides;
-  }
+  if (first.until && *hit->tolerates == 0) return {"steps[0].for=30s"};
   if (*first.kind != "restart" || std::ssize(failure.steps) == *hit->nodes) return {};
   std::vector<std::string> steps;
   for (std::int64_t i = 0; i < *hit->nodes; ++i) {
@@ -110,9 +101,17 @@ Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& so
   matrix.axes.configuration = {{"minimal", {}}};
   matrix.axes.substrate = {{request.on, document::Source::said("--on")}};
   matrix.axes.phase = {{kComplete, {}}};
+  std::vector<LeftOut> left_out;
   for (const std::string& name :
        request.failures.empty() ? CHAMBER_TRY(failures_for(setup, sources)) : request.failures) {
-    if (!request.absent.contains(name)) matrix.axes.scenario.push_back({std::string(kAssessFamily) + name, {}});
+    if (request.absent.contains(name)) continue;
+    const std::string scenario = std::string(kAssessFamily) + name;
+    // A platform says itself whether it has a key service.
+    if (auto why = left_out_for_key_shares(scenario, setup); why && !names_platform(request.on)) {
+      left_out.push_back(*std::move(why));
+    } else {
+      matrix.axes.scenario.push_back({scenario, {}});
+    }
   }
   if (matrix.axes.scenario.empty()) return Plan{.matrix = *matrix.name, .about = *matrix.about};
   for (const std::string& one : request.overrides)
@@ -128,6 +127,7 @@ Result<Plan> plan_assessment(const AssessRequest& request, const PlanSources& so
   environments.configurations.try_emplace(*matrix.axes.configuration.front());
   Plan plan = CHAMBER_TRY(make_plan(matrix, {environments, sources.catalogue, sources.vocabulary,
                                              sources.why_not_on_platform, sources.why_no_real_server}));
+  plan.left_out.append_range(left_out);
   for (Case& test : plan.cases) {
     test.estimate.seconds += kOutageS + monitor_s;
     // add_monitor() has applied the monitor's settings.

@@ -9,6 +9,7 @@
 #include "harness/cell/substrates.h"
 #include "matrix/assess/assessment.h"
 #include "matrix/assess/clients_path.h"
+#include "matrix/assess/key_service.h"
 #include "scenarios/language/steps/step_list.h"
 #include "scenarios/language/times/shift.h"
 #include "scenarios/language/tuning/tuning.h"
@@ -122,7 +123,8 @@ Result<StackSetup> Fitter::setup(const std::string& environment, const std::stri
 Result<Fitted> Fitter::fitted(const StackSetup& setup, const std::string& scenario) {
   const language::Scenario& written = *CHAMBER_TRY(read_once(scenario));
   language::StackEntry stack = written.stack;
-  const std::vector<std::string> routed = route_through_pooler(scenario, written, setup, stack);
+  std::vector<std::string> routed = route_through_pooler(scenario, written, setup, stack);
+  routed.append_range(aim_at_key_service(scenario, setup, stack));
   StackOverrides overrides = stack_overrides(stack, setup, for_merging_);
   overrides.arguments.insert_range(overrides.arguments.begin(), routed);
   overrides.arguments.append_range(fit_to_nodes(scenario, written, overrides.stack));
