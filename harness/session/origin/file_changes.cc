@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "fixtures/platform/files/host_map.h"
+#include "fixtures/platform/files/file_node.h"
 #include "harness/cell/target_list.h"
 #include "harness/net/auth/masking.h"
 #include "reports/answer/observations.h"
@@ -104,19 +104,7 @@ std::vector<SetupDifference> changes_to_hosts(const TeamHosts& team, const std::
   const auto add = [&](const std::string& component, std::string text) {
     if (!text.empty()) all.push_back({component, std::move(text), component, true});
   };
-  for (const auto& [component, count] : nodes) {
-    add(component, change_of_count(team, component, nodes));
-    std::set<std::string> others;
-    for (std::int64_t i = 0; i < count; ++i) {
-      for (const std::string& other : nodes_on_host_of(team, fmt::format("{}-{}", component, i))) {
-        if (is_in_cell(other) && component_named_by(other) <= component) others.insert(component_named_by(other));
-      }
-    }
-    if (others.erase(component) > 0) others.insert("each other");
-    if (!others.empty())
-      add(component, fmt::format("your nodes share hosts with {}, but in the cell each node fails alone",
-                                 spoken_list({others.begin(), others.end()})));
-  }
+  for (const auto& [component, count] : nodes) add(component, change_of_count(team, component, nodes));
   for (const auto& [host, node] : team.guessed) {
     if (is_in_cell(node))
       add(component_named_by(node),

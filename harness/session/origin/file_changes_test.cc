@@ -35,13 +35,12 @@ TEST(ChangesToFiles, TheFirstScreenHasAllThatAreMoreThanANewName) {
   EXPECT_EQ(setup.differences.size(), 5U);
 }
 
-TEST(ChangesToHosts, NameOtherCountsAndSharedHosts) {
+TEST(ChangesToHosts, NameOtherCounts) {
   const TeamHosts team{
       .files = {{"vault", "vault", "v.hcl"}}, .counts = {{"postgres", 3}}, .beside = {{"dcs", "postgres"}}};
   EXPECT_THAT(differences_for({.differences = changes_to_hosts(team, {{"dcs", 3}, {"postgres", 2}, {"vault", 3}})}),
               testing::ElementsAre(testing::HasSubstr("which makes 2, and the cell has 3"),
                                    "postgres: your files have 3 nodes, and the cell has 2",
-                                   testing::HasSubstr("share hosts with dcs"),
                                    testing::StartsWith("vault: assumed: your files give no number")));
 }
 
