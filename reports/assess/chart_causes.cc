@@ -46,7 +46,7 @@ bool evidence_fits(const Weakness& weakness, const AssessFinding& finding, const
     case Weakness::Evidence::kLongShutdown:
       return has_part(OutagePhase::kShutdown, kMostOfTimer * weakness.timer_s);
     case Weakness::Evidence::kSealed:
-      return has_part(OutagePhase::kSealed, 0);
+      return (finding.is_outage && report.help.has_stayed_sealed) || has_part(OutagePhase::kSealed, 0);
   }
   return false;
 }
@@ -71,7 +71,7 @@ void add_chart_causes(const Report& report, FailureOutcome& outcome) {
       if (finding.setting.empty()) finding.setting = weakness.cause;  // so that it is reported once
       finding.value.clear();
       finding.cause = {weakness.edit.advice};
-      if (!finding.is_outage || outage == nullptr) {
+      if (!finding.is_outage || outage == nullptr || weakness.evidence == Weakness::Evidence::kSealed) {
         finding.cause.because = fmt::format("That is because {}. {}", weakness.cause, weakness.edit.advice);
       } else {
         finding.text = fmt::format("{} {}, because {}.", outcome.about,

@@ -57,6 +57,18 @@ TEST_F(ChartCauses, ALossIsBlamedOnReplicationOnlyAfterAFailover) {
   EXPECT_FALSE(assessed("postgres-dies", outage_).findings.front().weakness);
 }
 
+TEST_F(ChartCauses, AMissingAutoUnsealIsNamedIfVaultStayedSealedAndIsNeverTried) {
+  warn({.failures = {"vault-*"},
+        .evidence = Weakness::Evidence::kSealed,
+        .cause = "no seal",
+        .edit = {.advice = "Add."}});
+  EXPECT_FALSE(assessed("vault-loses-power", outage_).findings.front().weakness);
+  report_.help.has_stayed_sealed = true;
+  const FailureOutcome sealed = assessed("vault-loses-power", outage_);
+  EXPECT_EQ(sealed.findings.front().cause.because, "That is because no seal. Add.");
+  EXPECT_THAT(chart_fixes({sealed}, {}), testing::IsEmpty());
+}
+
 TEST_F(ChartCauses, OnlyUnconfirmedWarningsRemainAndEachOnce) {
   warn(shutdown_);
   warn({}, "secrets", "Pod sso/sso-x1");
