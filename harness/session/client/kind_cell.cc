@@ -39,6 +39,7 @@ using nlohmann::json;
 
 constexpr Duration kKeeperDetaches = std::chrono::seconds(60);
 constexpr Duration kHarnessAnswers = std::chrono::seconds(20);
+constexpr Duration kClusterSaysEvery = std::chrono::seconds(55);
 constexpr Duration kKeeperEvery = std::chrono::milliseconds(100);
 
 json stage(const std::string& name, const char* state, Duration took) {
@@ -67,19 +68,18 @@ class ClusterStages {
 
 Result<kind::ImageCatalogue> images_for(const Stack& stack, const servers::Surroundings& surroundings,
                                         const CellEvent& on_event) {
-  std::stop_source cancel;
-  const std::jthread watch([&cancel](const std::stop_token& done) {
-    while (!interrupted() && sleep_until(now() + kKeeperEvery, done)) continue;
-    cancel.request_stop();
-  });
   ClusterStages stages(on_event);
-  auto images = kind::supply_images(
-      stack, surroundings, [&](const std::string& doing) { stages.go_on_to(doing); }, cancel.get_token());
-  if (images) stages.go_on_to("");
+  kind::ImageCatalogue images;
+  const Result<void> supplied = until_interrupted([&](const std::stop_token& stop) -> Result<void> {
+    images = CHAMBER_TRY(kind::supply_images(
+        stack, surroundings, [&](const std::string& doing) { stages.go_on_to(doing); }, stop));
+    return {};
+  });
   // A failed download is this machine's problem, not an answer of the system under test.
-  if (!images && images.error().kind() == ErrorKind::kUnavailable) {
-    return fail(ErrorKind::kHarness, "{}", images.error());
-  }
+  if (!supplied && supplied.error().kind() == ErrorKind::kUnavailable)
+    return fail(ErrorKind::kHarness, "{}", supplied.error());
+  CHAMBER_CHECK(supplied);
+  stages.go_on_to("");
   return images;
 }
 
@@ -253,6 +253,12 @@ class KindCell final : public TeamCluster {
     ClusterStages stages(on_event);
     while (true) {
       if (interrupted()) return fail(ErrorKind::kInterrupted, "interrupted while the cluster was being made");
+      if (now() > last_said_ + kClusterSaysEvery) {
+        last_said_ = now();
+        const std::string what = request.at("do");
+        const char* const awaited = what == "create" ? "the cluster" : what == "install" ? "the sources" : "the pods";
+        on_event({{"event", "progress"}, {"what", "cluster"}, {"text", fmt::format("still waiting for {}", awaited)}});
+      }
       auto message = keeper_.receive(Deadline::in(kKeeperEvery));
       if (!message) {
         if (message.error().kind() == ErrorKind::kTimeout) continue;
@@ -318,6 +324,7 @@ class KindCell final : public TeamCluster {
   kind::InstallPlan plan_;
   std::map<std::string, Clue> advice_;
   json installed_;  // the supervisor's last answer about the installation
+  Instant last_said_ = now();
   Fd revisions_;
   std::optional<TeamPlatform> platform_;
   std::optional<CellConnection> connection_;
@@ -325,6 +332,15 @@ class KindCell final : public TeamCluster {
 };
 
 }  // namespace
+
+Result<void> until_interrupted(const std::function<Result<void>(const std::stop_token&)>& work) {
+  std::stop_source cancel;
+  const std::jthread watch([&cancel](const std::stop_token& done) {
+    while (!interrupted() && sleep_until(now() + kKeeperEvery, done)) continue;
+    cancel.request_stop();
+  });
+  return work(cancel.get_token());
+}
 
 Result<std::unique_ptr<OwnedCell>> start_kind_cell(const StartCell& request, const Stack& stack,
                                                    const std::optional<kubernetes::PlatformFile>& platform,

@@ -4,12 +4,10 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "fixtures/kubernetes/api/objects.h"
 #include "fixtures/substrates/kind/cluster/cluster.h"
 #include "fixtures/substrates/kind/cluster/removal.h"
-#include "harness/base/eventually.h"
 #include "harness/base/not_run.h"
 #include "harness/base/secrets.h"
 #include "harness/cell/component.h"
@@ -27,15 +25,6 @@ using nlohmann::json;
 
 void tell_cluster_step(const CellEvent& on_event, const std::string& text) {
   on_event({{"event", "task"}, {"name", text}, {"phase", "cluster"}, {"state", "started"}});
-}
-
-Result<void> until_interrupted(const std::function<Result<void>(const std::stop_token&)>& work) {
-  std::stop_source cancel;
-  const std::jthread watch([&cancel](const std::stop_token& done) {
-    while (!interrupted() && sleep_until(now() + std::chrono::milliseconds(100), done)) continue;
-    cancel.request_stop();
-  });
-  return work(cancel.get_token());
 }
 
 std::string first_line_of(const Error& error) {
@@ -151,7 +140,7 @@ Result<void> SharedCluster::clear_for(const Request& request) {
       if (spaces.empty()) return std::unexpected(restored.error());
     }
   }
-  const bool is_unknown = left_ == Left::kLostData && spaces.empty();  // only a cluster shows where its pods are
+  const bool is_unknown = !why.empty() && spaces.empty();  // only a cluster shows where its pods are
   if (removal_now().gone.empty() && !is_unknown && (!now_->rolled_out || spaces.empty())) return close_cell({});
   std::vector<kubernetes::Manifest> manifests;
   if (const std::optional<ValueChange> change = std::exchange(now_->rolled_out, std::nullopt)) {

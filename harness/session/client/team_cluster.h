@@ -1,7 +1,9 @@
 // A cluster for a team's platform that its owner fills step by step, and in which one cell follows another.
 #pragma once
 
+#include <functional>
 #include <set>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -10,6 +12,9 @@
 #include "harness/session/client/cell_client.h"
 
 namespace chamber {
+
+// The token is stopped when the user interrupts.
+Result<void> until_interrupted(const std::function<Result<void>(const std::stop_token&)>& work);
 
 // Target::start_cell() returns one for StartCell::stays_empty.
 class TeamCluster : public OwnedCell {
