@@ -15,7 +15,9 @@ import word_tables
 from suite import membership, parts
 
 LONGEST_FILE = 500
-MANUAL_INDEX = pathlib.Path("harness/docs/README.md")
+MANUAL = pathlib.Path("harness/docs")
+# They list the pages and the generated tables.
+INDEXES = (pathlib.Path("README.md"), MANUAL / "reference.md")
 CODE = (".cc", ".h", ".go")
 
 # Pattern, the files it is for, and what to say. Each was a mistake somewhere before.
@@ -150,7 +152,7 @@ def mistakes_in_page(page: pathlib.Path, tables: dict[str, str]) -> collections.
 def mistakes_in_topics(pages: list[pathlib.Path], tables: dict[str, str]) -> collections.abc.Iterator[str]:
     """Each page has one topic and each topic has one page, as far as titles, the index and generated tables show it."""
     texts = {page: page.read_text(encoding="utf-8") for page in pages}
-    indexed = {(MANUAL_INDEX.parent / link.partition("#")[0]).resolve() for link in LINK.findall(texts[MANUAL_INDEX])}
+    indexed = {(index.parent / link.partition("#")[0]).resolve() for index in INDEXES for link in LINK.findall(texts[index])}
     page_of_title: dict[str, pathlib.Path] = {}
     for page, text in texts.items():
         titles = re.findall(r"^# (.+)$", without_code(text), re.MULTILINE)
@@ -160,8 +162,8 @@ def mistakes_in_topics(pages: list[pathlib.Path], tables: dict[str, str]) -> col
             yield f"{page}: has the same title as {other}; merge the pages or rename one"
         if not TITLE_AND_INTRODUCTION.match(text):
             yield f"{page}: has no introduction; start with the title and a paragraph that names the topic"
-        if MANUAL_INDEX.parent in page.parents and page != MANUAL_INDEX and page.resolve() not in indexed:
-            yield f"{page}: is not in the manual's index; link it from {MANUAL_INDEX}"
+        if MANUAL in page.parents and page.resolve() not in indexed:
+            yield f"{page}: is not in the manual's index; link it from {INDEXES[0]}"
     places = collections.Counter(found[2] for text in texts.values() for found in word_tables.MARKED.finditer(text))
     for name in tables:
         if places[name] != 1:

@@ -22,6 +22,7 @@ NEVER_READ = re.compile("|".join((
 )))
 # As in `home_folder() / "fixtures/long_runs.yaml"`.
 NAMED_PATH = re.compile(r'home_folder\(\) / "([^"]+)"')
+LOCAL_LINK = re.compile(r"\]\((?!\w+:)([^)#\s]+)")
 OF_TESTS = re.compile(r"_(i?test|bench|fuzz)\.cc$|/test_\w+\.(h|cc)$")
 
 
@@ -43,6 +44,11 @@ class InstalledData(unittest.TestCase):
 
     def test_the_manual_is_installed(self):
         self.expect_installed([name for name in self.files if name.startswith("harness/docs/")], 20)
+
+    def test_the_installed_manual_has_no_dead_link(self):
+        links = [(page, link) for page in self.share.rglob("*.md") for link in LOCAL_LINK.findall(page.read_text())]
+        self.assertGreater(len(links), 100)
+        self.assertEqual([f"{page}: {link}" for page, link in links if not (page.parent / link).exists()], [])
 
     def test_every_path_that_the_program_names_is_installed(self):
         sources = [name for name in self.files if name.endswith((".cc", ".h")) and not OF_TESTS.search(name)]

@@ -1,4 +1,4 @@
-"""Writes harness/docs/reference/inside-a-cell.md from a running cell: python3 ci/docs/cell_page.py PROGRAM [--check]."""
+"""Writes harness/docs/tables/inside-a-cell.md from a running cell: python3 ci/docs/cell_page.py PROGRAM [--check]."""
 
 import difflib
 import json
@@ -8,13 +8,13 @@ import subprocess
 import sys
 import tempfile
 
-PAGE = pathlib.Path(__file__).resolve().parents[2] / "harness/docs/reference/inside-a-cell.md"
+PAGE = pathlib.Path(__file__).resolve().parents[2] / "harness/docs/tables/inside-a-cell.md"
 # The stand-in has the same files and roles as ZITADEL, and needs no download.
 STACK = ("{vault: 3, postgres: {nodes: 2, backups: true}, identity: {nodes: 1, engine: standin}, objectstore: 1, "
          "pooler: 1, redis: 1}")
 HEAD = """# Inside a cell
 
-`ci/docs/cell_page.py` generates this page from a running cell. It lists what [your commands](../test-a-runbook.md) find there.
+`ci/docs/cell_page.py` generates this page from a running cell. It lists what [your commands](../runbooks.md) find there.
 Nodes are named `COMPONENT-0`, `COMPONENT-1` and so on, and each name resolves in every node.
 PostgreSQL has an agent and its files only with `backups: true`.
 
@@ -28,7 +28,7 @@ It has the columns `key` and `value`, and for the model `append` also `id`.
 
 ## With your files
 
-With an [environment's files](../use-your-production-settings.md#your-files), a node of a `local` cell has these too:
+With an [environment's files](../virtual-machines.md#your-files), a node of a `local` cell has these too:
 
 - The names under `hosts`, in its resolver and its certificate. An address there works only in the files and with `ssh`.
 - Your ports, TLS or none, scope and stanza. chamber's clients and variables follow. etcd stays the cell's.

@@ -8,7 +8,7 @@ import re
 import subprocess
 
 GENERATED = re.compile(r"<!-- begin: .*?<!-- end -->", re.DOTALL)
-FOR_USERS = re.compile(r"README\.md|TESTING-FRAMEWORK\.md|scenarios/README\.md|harness/docs/(?!contributing\.md).*")
+FOR_USERS = re.compile(r"README\.md|TESTING-FRAMEWORK\.md|scenarios/README\.md|harness/docs/.*")
 
 
 def main() -> None:

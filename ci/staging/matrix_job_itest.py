@@ -21,7 +21,7 @@ from .commands import eventually, require, run
 from .running import Command
 
 ROOT = Path(__file__).resolve().parents[2]
-MANUAL = ROOT / "harness/docs/run-a-matrix.md"
+MANUAL = ROOT / "harness/docs/ci.md"
 NAMESPACE = "shards"
 LEASE_S = 20
 

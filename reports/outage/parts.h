@@ -1,4 +1,4 @@
-// Where the time of an outage went. harness/docs/reference/outage-parts.md has the rules.
+// Where the time of an outage went. reports/outage/README.md has the rules.
 #pragma once
 
 #include <cstdint>

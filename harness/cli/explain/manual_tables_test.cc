@@ -34,7 +34,7 @@ TEST(ManualTables, HaveEveryErrorClass) {
   std::string table = "| Class | Meaning |\n|---|---|\n";
   for (const language::ErrorClassMeaning& meaning : language::error_class_meanings())
     table += fmt::format("| `{}` | {} |\n", meaning.name, meaning.doc);
-  expect_table_in_page("harness/docs/reference/error-classes.md", table);
+  expect_table_in_page("harness/docs/tables/error-classes.md", table);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Gives a user's command text to the shell, unchanged. harness/docs/reference/steps.md has the rules.
+// Gives a user's command text to the shell, unchanged. harness/docs/runbooks.md has the rules.
 #pragma once
 
 #include <string>

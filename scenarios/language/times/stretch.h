@@ -14,7 +14,7 @@ struct SlowerComponent {
   std::string why;
 };
 
-// Applies "Time scaling" of harness/docs/reference/scenario.md. With Plan::stretches, fault times and the duration
+// Applies "Time scaling" of harness/docs/scenarios.md. With Plan::stretches, fault times and the duration
 // follow the slowest component that a fault concerns. A built-in limit follows the failover or the fault that it
 // contains, and a user's limit never changes. Factors count from the written times, so two calls do not multiply.
 [[nodiscard]] Plan stretched(Plan plan, std::vector<SlowerComponent> slower, const Vocabulary& vocabulary);
