@@ -20,6 +20,8 @@ const language::ComponentEntry* monitor_in(const StackSetup& setup) {
 }  // namespace
 
 std::string why_no_alert_is_tested(const AssessRequest& request, const StackSetup& setup) {
+  if (request.lacks_prometheus)
+    return "this machine lacks a server; run `chamber servers get prometheus alertmanager blackbox-exporter`";
   const language::ComponentEntry* const monitor = monitor_in(setup);
   if (monitor != nullptr && monitor->nodes && **monitor->nodes == 0) return "the environment has `metrics: 0`";
   const auto* const rules = monitor == nullptr ? nullptr : monitor->settings.find("rules");

@@ -20,6 +20,7 @@ struct AssessRequest {
   std::vector<std::string> overrides = {};  // as for --set
   std::set<std::string> absent = {};  // the failures that cannot happen to this team, which are not even mentioned
   std::string monitoring = {};        // of the platform file; see TeamPlatform
+  bool lacks_prometheus = false;      // on this machine, and it could not be fetched
 };
 
 // The overrides with which a standard failure fits the stack's numbers of nodes. None for another scenario.

@@ -33,15 +33,7 @@ class Assessor {
     request_ = CHAMBER_TRY(input_.read(options_));
     CHAMBER_CHECK(fit_to_target(request_, catalogue_, targets_));
     options_.assess.staggers = request_.on == kLocal;
-    matrix::Plan plan = CHAMBER_TRY(plan_of(request_));
-    if (attaches_to_platform(plan))
-      return fail(ErrorKind::kInput, "assess needs cells; use --on local, kind or a platform file");
-    CHAMBER_CHECK(keep_selected_failures(plan, options_.only));
-    if (plan.cases.empty())
-      return fail(ErrorKind::kInput, "no standard failure fits; `chamber doctor --on {}` says why", request_.on);
-    options_.cluster = CHAMBER_TRY(AssessCluster::of(request_.on, options_.common, catalogue_));
-    if (options_.cluster) plan = CHAMBER_TRY(options_.cluster->arranged(std::move(plan)));
-    CHAMBER_CHECK(prepare_machine(plan, catalogue_, options_, targets_));
+    matrix::Plan plan = CHAMBER_TRY(plan_for_machine());
     if (request_.on == kLocal) matrix::hasten_first_finding(plan);
     if (options_.plan_only) {
       fmt::print("{}", options_.common.json ? matrix::to_json(plan).dump(2) + "\n" : matrix::plan_table(plan));
@@ -69,6 +61,25 @@ class Assessor {
   }
 
  private:
+  Result<matrix::Plan> plan_for_machine() {
+    matrix::Plan plan = CHAMBER_TRY(plan_of(request_));
+    if (attaches_to_platform(plan))
+      return fail(ErrorKind::kInput, "assess needs cells; use --on local, kind or a platform file");
+    CHAMBER_CHECK(keep_selected_failures(plan, options_.only));
+    if (plan.cases.empty())
+      return fail(ErrorKind::kInput, "no standard failure fits; `chamber doctor --on {}` says why", request_.on);
+    options_.cluster = CHAMBER_TRY(AssessCluster::of(request_.on, options_.common, catalogue_));
+    if (options_.cluster) plan = CHAMBER_TRY(options_.cluster->arranged(std::move(plan)));
+    const Result<void> prepared = prepare_machine(plan, catalogue_, options_, targets_);
+    if (prepared) return plan;
+    // A platform's alerts are tested unasked, so the lack of Prometheus must not keep its failures from running.
+    if (prepared.error().kind() != ErrorKind::kUnavailable || !names_platform(request_.on) ||
+        !CHAMBER_TRY(matrix::why_no_alert_is_tested(request_)).empty())
+      return std::unexpected(prepared.error());
+    request_.lacks_prometheus = true;
+    return plan_for_machine();
+  }
+
   static std::vector<std::string> findings_of_case(const matrix::CaseResult& test,
                                                    const std::filesystem::path& folder) {
     const matrix::MatrixResult alone{.matrix = "", .about = "", .digest = "", .cases = {test}};

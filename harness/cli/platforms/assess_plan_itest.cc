@@ -44,6 +44,11 @@ TEST_F(AssessPlan, SaysWhyNoAlertIsTested) {
   EXPECT_THAT(planned("local"), HasSubstr("No alert will be tested, because no rules were given"));
 }
 
+TEST_F(AssessPlan, GivesTheReasonForAFailureThatOnlyPatroniAllows) {
+  put_database("", "");
+  EXPECT_THAT(planned(platform()), HasSubstr("postgres.hang-recovery only under Patroni"));
+}
+
 TEST_F(AssessPlan, MentionsNoFailureThatCannotHappen) {
   put_database("", "");
   EXPECT_THAT(planned(platform(), true), AllOf(HasSubstr("postgres-api-lost"), HasSubstr("postgres-node-drained"),
