@@ -14,4 +14,4 @@ checks:
 fails_when:
   about: PostgreSQL does not sync what it acknowledges.
   set: [stack.postgres.fsync=false]
-  checks: [no_lost_acks postgres.append]
+  checks: [no_lost_acks]

@@ -17,4 +17,4 @@ fails_when:
     - load[0].rate=200/s
     - load[0].reads=10%
     - 'steps=[{do: postgres.add-clients, up_to: 20}, {do: crash, target: postgres.primary, program: postgres}]'
-  checks: [no_lost_acks postgres.append]
+  checks: [no_lost_acks]

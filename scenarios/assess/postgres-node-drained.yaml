@@ -16,4 +16,4 @@ fails_when:
     - stack.postgres.replication=asynchronous
     - 'faults=[{at: 1s, do: partition, target: postgres.primary, to: postgres.replica, for: 25s}]'
     - duration=45s
-  checks: [no_lost_acks postgres.append]
+  checks: [no_lost_acks]

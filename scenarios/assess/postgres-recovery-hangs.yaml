@@ -13,4 +13,4 @@ checks:
 fails_when:
   about: Commits do not wait for the disk, so the crash takes the last of them.
   set: [stack.postgres.synchronous_commit=off, 'load[0].rate=200/s', 'load[0].reads=10%', 'steps[0].for=5s']
-  checks: [no_lost_acks postgres.append]
+  checks: [no_lost_acks]
