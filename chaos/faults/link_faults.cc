@@ -300,7 +300,8 @@ MadeAction on_links(ActionRequest full, Platform& platform) {
       }
     }
   }
-  if (full.get_or("with_clients", false) && !std::ranges::contains(full.others, "harness"))
+  if (full.get_or("with_clients", false) && substrate.pods() == nullptr &&
+      !std::ranges::contains(full.others, "harness"))
     full.others.emplace_back("harness");
   if (full.others.empty()) return fail(ErrorKind::kInput, "{}: there is no node on the other side", full.name);
   for (const std::string& target : full.targets) {
@@ -372,7 +373,9 @@ std::vector<ActionDefinition> link_faults() {
   const spec::ParameterSpec with_clients = {
       .name = "with_clients",
       .type = spec::ParameterType::kFlag,
-      .doc = "The clients are cut off from the target too, as when its host is lost."};
+      .doc =
+          "The clients are cut off from the target too, as when its host is lost. On kind they are not, because the "
+          "load shares its address with a Kubernetes node."};
   const spec::ParameterSpec direction = link_direction();
   const RandomParameter any_way{.name = "direction", .choices = {"both", "in", "out"}};
   return {{{.name = "partition",
