@@ -10,6 +10,7 @@
 #include <span>
 
 #include "fixtures/kubernetes/discovery/inspection.h"
+#include "fixtures/registry/registry.h"
 #include "harness/document/json_value.h"
 #include "harness/session/attach/attach_fit.h"
 #include "harness/session/cells.h"
@@ -84,17 +85,22 @@ json clues_json(const std::vector<Clue>& clues) {
   return list;
 }
 
+// chamber added it in place of a service that the test cluster cannot reach, which is listed among the changes.
+bool is_added_stand_in(const FoundComponent& component) {
+  return component.is_controller && find_definition(definitions(), component.component)->is_external;
+}
+
 std::vector<Clue> found_in(const TeamPlatform& platform) {
   std::vector<Clue> found;
   for (const FoundComponent& component : platform.components) {
-    found.append_range(component.clues);
+    if (!is_added_stand_in(component)) found.append_range(component.clues);
   }
   return found;
 }
 
 // Empty when chamber knows of no dependence.
 std::string without_api(const FoundComponent& component) {
-  if (component.is_controller && !component.traits.contains(kubernetes::kWithoutApiTrait))
+  if (component.is_controller && !is_added_stand_in(component))
     return "stops working, because it acts on Kubernetes objects; what it has created stays";
   return component.trait(kubernetes::kWithoutApiTrait);
 }

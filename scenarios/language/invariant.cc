@@ -23,7 +23,10 @@ bool has_fault(const Plan& plan, std::string_view kind, std::string_view compone
 
 std::string fault_of(const Plan& plan, const std::string& what) {
   const auto aims_at_it = [&](const std::string& target) {
-    return std::ranges::any_of(targets_in(target), [&](const std::string& member) { return member.starts_with(what); });
+    return std::ranges::any_of(targets_in(target), [&](const std::string& member) {
+      return member.starts_with(what) &&
+             !member.starts_with(what + "_");  // postgres.sync_or_replica is no postgres.sync
+    });
   };
   for (const FaultEntry& fault : plan.faults) {
     if (fault.kind->starts_with(what) || (fault.target && aims_at_it(**fault.target)) ||

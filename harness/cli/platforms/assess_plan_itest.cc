@@ -31,7 +31,8 @@ class AssessPlan : public RepositoryTest {
 
 TEST_F(AssessPlan, TestsThePlatformsRulesWithTheOperatorsMonitor) {
   put_database("monitoring: {enablePodMonitor: true}", kRuleForBooks);
-  EXPECT_THAT(planned(platform()), AllOf(Not(HasSubstr("No alert")), Not(HasSubstr("not applied"))));
+  EXPECT_THAT(planned(platform()),
+              AllOf(Not(HasSubstr("No alert")), Not(HasSubstr("not applied")), Not(HasSubstr("not run"))));
   EXPECT_THAT(planned(platform(), true), HasSubstr("stack.metrics="));
 }
 
@@ -42,6 +43,11 @@ TEST_F(AssessPlan, SaysWhyNoAlertIsTested) {
   EXPECT_THAT(planned(platform()), HasSubstr("because your platform has no ServiceMonitor or PodMonitor"));
   EXPECT_THAT(planned(platform(), true), Not(HasSubstr("stack.metrics=")));
   EXPECT_THAT(planned("local"), HasSubstr("No alert will be tested, because no rules were given"));
+}
+
+TEST_F(AssessPlan, LosesAStandbyWithoutSynchronousReplicationToo) {
+  put_database("", "");
+  EXPECT_THAT(planned(platform()), HasSubstr("complete.postgres-standby-lost"));
 }
 
 TEST_F(AssessPlan, GivesTheReasonForAFailureThatOnlyPatroniAllows) {

@@ -2,6 +2,7 @@
 # prints: replaced seal "transit"
 # prints: StatefulSet chamber-transit/chamber-transit: added
 # omits: transit stops working
+# omits: transit of chamber's
 # can run: vault-leader-killed
 # can run: transit-provider-down
 # not run: rekey-under-load
