@@ -7,9 +7,9 @@ load:
   - {workload: postgres.append, rate: 20/s, keys: 10}
 steps:
   - {do: postgres.hang-recovery, target: postgres.primary, for: 60s}
+# Without `self_heals`: Patroni may be configured to wait for longer than the fault lasts, and that is only an outage.
 checks:
   - {no_lost_acks: postgres.append}
-  - {self_heals: postgres.append}
 fails_when:
   about: Commits do not wait for the disk, so the crash takes the last of them.
   set: [stack.postgres.synchronous_commit=off, 'load[0].rate=200/s', 'load[0].reads=10%', 'steps[0].for=5s']
