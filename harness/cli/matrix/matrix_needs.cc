@@ -83,10 +83,12 @@ Result<CaseNeeds> needs_of_case(const matrix::Case& test, const language::Catalo
   const Target& target = *CHAMBER_TRY(target_of(asked.on, asked.plan, targets));
   CaseNeeds needs;
   needs.why_no_fault = CHAMBER_TRY(why_machine_cannot_run(asked.plan, target.machine()));
-  for (const language::ResolvedComponent& component : asked.plan.stack.components) {
-    if (!names_platform(asked.on)) needs.nodes[*component.engine] += *component.nodes;
-  }
   const Stack stack = CHAMBER_TRY(target.stack_for(asked.plan));
+  for (const auto& [component, instance] : stack.instances) {
+    if (names_platform(asked.on) || instance.nodes == 0) continue;
+    const bool has_server = !instance.servers.empty() && !instance.servers.front().names.empty();
+    needs.nodes[has_server ? instance.servers.front().names.front() : component] += instance.nodes;
+  }
   if (target.substrate().has(Capability::kPods)) {
     needs.missing_servers = CHAMBER_TRY(target.servers_for_pods(stack));
   } else {
