@@ -15,8 +15,8 @@ document::Shape<std::vector<FixStep>> fix_steps_shape() {
   return document::many<FixStep>(document::Object<FixStep>("a step")
                                      .optional("on", &FixStep::on, document::text(), "")
                                      .optional("text", &FixStep::text, document::text(), "")
-                                     .optional("commands", &FixStep::commands, document::texts(), "")
-                                     .optional("run", &FixStep::run, document::any_text(), "")
+                                     .optional("commands", &FixStep::commands, document::many(document::text()), "")
+                                     .optional("run", &FixStep::run, document::text(), "")
                                      .optional("retry_for", &FixStep::retry_for, document::text(), ""));
 }
 
@@ -43,13 +43,13 @@ Result<std::vector<CandidateFix>> candidate_fixes() {
                                                      .required("set", &FixChange::set, word, "")
                                                      .required("from", &FixChange::from, word, ""));
   const document::Shape<F> shape = document::Object<F>("a fix")
-                                       .required("findings", &F::findings, document::texts(), "")
-                                       .required("failures", &F::failures, document::texts(), "")
-                                       .optional("causes", &F::causes, document::texts(), "")
+                                       .required("findings", &F::findings, document::many(document::text()), "")
+                                       .required("failures", &F::failures, document::many(document::text()), "")
+                                       .optional("causes", &F::causes, document::many(document::text()), "")
                                        .optional("when", &F::when, document::map_of(word, word, "settings"), "")
                                        .required("changes", &F::changes, changes, "")
                                        .optional("also", &F::also, changes, "")
-                                       .optional("may_cause", &F::may_cause, document::texts(), "")
+                                       .optional("may_cause", &F::may_cause, document::many(document::text()), "")
                                        .optional("read_back", &F::read_back, fix_steps_shape(), "")
                                        .required("file", &F::file, word, "")
                                        .required("server", &F::server, word, "");
@@ -69,7 +69,7 @@ Result<std::vector<FixRollout>> rollouts_of(const std::string& component) {
                                     .required("name", &R::name, document::text(), "")
                                     .required("label", &R::label, document::text(), "")
                                     .optional("each", &R::each, document::text(), "")
-                                    .optional("edit", &R::edit, document::any_text(), "")
+                                    .optional("edit", &R::edit, document::text(), "")
                                     .required("steps", &R::steps, fix_steps_shape(), ""));
 }
 

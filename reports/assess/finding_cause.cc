@@ -95,14 +95,14 @@ std::string spelled_key(const WrittenKey& key) {
 Result<std::vector<CauseRule>> cause_rules() {
   using R = CauseRule;
   const document::Shape<R> shape = document::Object<R>("a cause")
-                                       .required("findings", &R::findings, document::texts(), "")
+                                       .required("findings", &R::findings, document::many(document::text()), "")
                                        .optional("setting", &R::setting, document::text(), "")
-                                       .optional("failures", &R::failures, document::texts(), "")
-                                       .optional("logs", &R::logs, document::texts(), "")
-                                       .optional("when", &R::when, document::texts(), "")
+                                       .optional("failures", &R::failures, document::many(document::text()), "")
+                                       .optional("logs", &R::logs, document::many(document::text()), "")
+                                       .optional("when", &R::when, document::many(document::text()), "")
                                        .optional("at_least", &R::at_least, document::flag(), "")
                                        .required("keys", &R::keys, document::list_of(document::text(), "a list", 1), "")
-                                       .required("because", &R::because, document::any_text(), "");
+                                       .required("because", &R::because, document::text(), "");
   std::vector<R> all;
   for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
     if (component.declaration) continue;
