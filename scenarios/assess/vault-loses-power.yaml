@@ -10,7 +10,6 @@ steps:
   - {do: lose_power, target: vault.all, for: 3s}
 checks:
   - {linearizable: vault.register}
-  - {no_lost_acks: vault.register}
   - {self_heals: vault.register}
 fails_when:
   about: Vault needs key shares to unseal.

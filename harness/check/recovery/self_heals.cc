@@ -28,6 +28,9 @@ CheckResult check_self_heals(const History& history, const std::string& workload
   const std::vector<Outage> outages = find_outages(history, options);
   result.judgement = Judgement::kPass;
   result.summary = outages.empty() ? "no outage had to end" : "every outage ended without chamber's help";
+  const auto* const shares = history.first<KeySharesEntered>();
+  if (!outages.empty() && shares != nullptr && shares->is_planned)
+    result.summary = "every outage ended by itself, or with the key shares of a planned operation";
   for (const Outage& outage : outages) {
     const std::string help = shortening_help(history, workload, outage);
     if (help.empty() && outage.end == Outage::End::kRecovered) continue;

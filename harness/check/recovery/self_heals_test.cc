@@ -35,6 +35,15 @@ TEST(SelfHeals, ErrorsFromBeforeTheFaultAreNoExcuse) {
   EXPECT_EQ(check_self_heals(load.history, "w").judgement, Judgement::kFail);
 }
 
+TEST(SelfHeals, DoesNotDenyTheKeySharesOfAPlannedOperation) {
+  MadeUpLoad load(20);
+  load.refuse(5, 12).history.events.emplace_back(MadeUpLoad::at(11), KeySharesEntered{"vault-0", true});
+  load.history.sort();
+  const CheckResult result = check_self_heals(load.history, "w");
+  EXPECT_EQ(result.judgement, Judgement::kPass);
+  EXPECT_TRUE(result.summary.contains("key shares"));
+}
+
 TEST(SelfHeals, HelpFailsOnlyIfItCameDuringAnOutage) {
   const auto helped_at = [](double time) {
     MadeUpLoad load(20);
