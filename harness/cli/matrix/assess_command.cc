@@ -116,7 +116,14 @@ class Assessor {
     // A missing server whose file was named is fetched, and its failures are not left out.
     auto no_server = CHAMBER_TRY(real_server_check(options_.common.servers));
     if (!options_.assess.named.empty() && !request.environment.files.empty()) no_server = {};
-    return matrix::plan_assessment(request, {{}, catalogue_, language::standard_vocabulary(), why_not, no_server});
+    matrix::Plan plan = CHAMBER_TRY(
+        matrix::plan_assessment(request, {{}, catalogue_, language::standard_vocabulary(), why_not, no_server}));
+    // An ID has the path of the platform file, which for a repository is long and differs in each assessment.
+    for (matrix::Case& test : plan.cases) {
+      if (options_.assess.has_checked_out)
+        test.id = "repository." + test.values.back().substr(matrix::kAssessFamily.size());
+    }
+    return plan;
   }
 
   Result<Assessment> assessment_of(const RanMatrix& ran) const {

@@ -122,7 +122,7 @@ Result<matrix::AssessRequest> AssessInput::of_files(const std::vector<fs::path>&
 Result<matrix::AssessRequest> AssessInput::of_repository(const fs::path& repository, MatrixOptions& options) {
   const AssessOptions& assess = options.assess;
   const fs::path out = fs::absolute(options.out.empty() ? new_run_path(options.common.runs, "assess") : options.out);
-  const kubernetes::Survey survey = CHAMBER_TRY(survey_platform(repository, assess.charts, out));
+  const kubernetes::Survey survey = CHAMBER_TRY(survey_platform(repository, assess.charts, assess.project));
   if (!options.common.json) fmt::print(stderr, "{}", survey.text());
   if (!options.common.json && matrix::recognise_files({repository}))
     fmt::print(stderr,
