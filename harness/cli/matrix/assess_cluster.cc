@@ -25,6 +25,7 @@ struct PlacedCase {
   matrix::Case test;
   std::map<std::string, std::size_t> pods = {};  // by the team's component
   bool has_operator = false;
+  bool is_death = false;  // it nearly always gives a finding
   bool needs_disks = false;
   bool holds_data_back = false;  // a fault lies between its nodes, so it is likely to lose data
   std::vector<std::string> values = {};
@@ -32,7 +33,8 @@ struct PlacedCase {
   // Components that are quick to install come first, so that the first finding is early. Of each, the failures come
   // last that need an installation of their own, or that leave one behind which must be replaced.
   [[nodiscard]] auto rank() const {
-    return std::tuple(values, pods.size(), has_operator, pods, needs_disks, holds_data_back, test.values.back());
+    return std::tuple(values, pods.size(), has_operator, pods, needs_disks, holds_data_back, !is_death,
+                      test.values.back());
   }
 };
 
@@ -43,6 +45,7 @@ Result<PlacedCase> placed(matrix::Case test, const language::Plan& plan, const T
     if (!found->is_controller) needs.pods[found->component] = found->pods.size();
     needs.has_operator = needs.has_operator || !found->manager.empty();
   }
+  needs.is_death = plan.faults.size() == 1 && *plan.faults.front().kind == "kill";
   needs.needs_disks = !CHAMBER_TRY(target.stack_for(plan)).loses_power.empty();
   needs.holds_data_back = std::ranges::any_of(plan.faults, [](const language::FaultEntry& fault) {
     const auto* const to = fault.parameters.find("to");
