@@ -16,7 +16,7 @@ std::string occasion_of_shares(const KeySharesEntered& shares) {
   if (!shares.unsealer.empty()) return ", which " + shares.unsealer + " had not done by then";
   if (shares.was_needed) return " once it had seen that clients were not served without them";
   return shares.is_planned ? ", as an operator would in a planned operation"
-                           : ", which would have stayed sealed until people did that";
+                           : ". Without people, a node that has restarted stays sealed";
 }
 
 }  // namespace

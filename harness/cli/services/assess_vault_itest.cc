@@ -37,7 +37,7 @@ TEST_F(AssessSealAtNight, KeySharesAreAFindingOnlyWhenAllNodesAreLost) {
                              testing::HasSubstr("vault.hcl has no"), testing::HasSubstr("it has no key service")));
   EXPECT_THAT(assessment("", "vault-restarts", 0),
               testing::HasSubstr("chamber entered the key shares on vault-0, vault-1 and vault-2"));
-  EXPECT_THAT(assessment("", "vault-dies", 0), testing::HasSubstr("would have stayed sealed"));
+  EXPECT_THAT(assessment("", "vault-dies", 0), testing::HasSubstr("a node that has restarted stays sealed"));
 }
 
 TEST_F(AssessSealAtNight, AutoUnsealNeedsNobodyButItsKeyService) {
