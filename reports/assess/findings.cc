@@ -94,12 +94,11 @@ class RunAssessor {
     for (const Symptom& loss : losses_of(report_.verdict)) {
       const DataLoss measured = data_loss(report_.verdict, loss.check->subject());
       const std::uint64_t count = measured.writes.value_or(loss.violation->count);
-      const auto longest = std::ranges::max_element(measured.losses, {}, &Loss::length_s);
-      const bool has_length = longest != measured.losses.end();
       AssessFinding& found = add(FindingKind::kData, static_cast<double>(count),
-                                 fmt::format("{}{} {} lost{}.", outcome_.loss_is_lower_bound ? "At least " : "",
-                                             plural(count, "acknowledged write"), count == 1 ? "was" : "were",
-                                             has_length ? ", those of " + seconds_text(longest->length_s) : ""));
+                                 fmt::format("{}{} {} lost.", outcome_.loss_is_lower_bound ? "At least " : "",
+                                             plural(count, "acknowledged write"), count == 1 ? "was" : "were"));
+      if (const auto bound = std::ranges::find_if(measured.losses, &Loss::at_least); bound != measured.losses.end())
+        found.text += fmt::format(" They span the {} of lag that chamber injected.", seconds_text(bound->length_s));
       found.is_loss = true;
       found.is_accepted = matrix::unaccepted_losses(attempt_.facts).empty();
       if (found.is_accepted) found.text += " Your `rpo` covers that.";
@@ -124,13 +123,24 @@ class RunAssessor {
         add_stayed_sealed();
         continue;
       }
-      const FindingKind kind = symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown;
-      add(kind, symptom.check->is(kSelfHeals) ? outcome_.down_s.value_or(0) : 0,
-          symptom.text + (defect.empty() ? "" : " This is a known defect: " + defect + "."));
-      if (!symptom.check->is(kSelfHeals)) continue;
-      add_sentence(outcome_.findings.back().text, report_.server_state);
-      blame_longest_part(outcome_.findings.back());
+      const std::string known = defect.empty() ? "" : " This is a known defect: " + defect + ".";
+      if (symptom.check->is(kSelfHeals) && outage_ != nullptr) {
+        add_stayed_down(known);
+      } else {
+        add(symptom.kind <= ViolationClass::kUnsafe ? FindingKind::kData : FindingKind::kStayedDown, 0,
+            symptom.text + known);
+      }
     }
+  }
+
+  void add_stayed_down(const std::string& known_defect) {
+    const std::string why = workload_->at_least_because();
+    AssessFinding& found = add(
+        FindingKind::kStayedDown, outcome_.down_s.value_or(0),
+        fmt::format("{}. The service did not return by itself{}{}.{}",
+                    what_clients_saw(*outage_, outcome_.is_lower_bound), why.empty() ? "" : ": ", why, known_defect));
+    blame_longest_part(found);
+    if (found.cause.because.empty()) found.cause.because = report_.server_state;
   }
 
   void add_stayed_sealed() {

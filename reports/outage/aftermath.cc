@@ -25,7 +25,7 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, const Failov
   }
   std::set<std::pair<std::string, std::string>> seen;  // a later repetition is not about this failover
   std::optional<Milestone> last;
-  bool has_found = false;
+  std::set<std::string> have_found;
   for (const Milestone& line : logged_milestones(run, texts, "", from_s, until_s)) {
     const bool was_held_up =
         line.at_s > ready.at_s && std::ranges::any_of(run.faults, [&](const RunEvidence::Fault& fault) {
@@ -36,11 +36,12 @@ std::optional<Milestone> balancers_switched(const RunEvidence& run, const Failov
     // The old holder can be dropped, found again and still be in use when the new one is ready.
     const bool is_repeated = (is_of_new || line.at_s > ready.at_s) && !seen.emplace(line.node, line.marker).second;
     if (is_repeated || was_held_up) continue;
-    has_found = has_found || is_of_new;
+    if (is_of_new) have_found.insert(line.node);
     last = line;
-    step = is_of_new ? &steps.routed : &steps.dropped;
+    // A load balancer that has not found the new holder yet is held up by that, and not by the old one.
+    step = !is_of_new && have_found.contains(line.node) ? &steps.dropped : &steps.routed;
   }
-  return has_found ? last : std::nullopt;
+  return have_found.empty() ? std::nullopt : last;
 }
 
 Milestone last_routing_error(const History& history, const LoadOutage& outage, const FailoverSteps& steps,

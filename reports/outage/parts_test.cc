@@ -315,6 +315,9 @@ TEST_F(OutagePartsTest, RoutingNamesTheChecksThatEndedIt) {
   line(19, "loadbalancer-0", "Server postgres/postgres-1 is UP");
   EXPECT_THAT(split("rows", 4, 19), testing::EndsWith("routing 6"));
   EXPECT_EQ(parts_.back().setting, "stack.loadbalancer.check_every");
+  line(19.5, "loadbalancer-1", "Server postgres/postgres-0 is DOWN");
+  EXPECT_THAT(split("rows", 4, 19.5), testing::EndsWith("routing 6.5"));
+  EXPECT_EQ(parts_.back().setting, "stack.loadbalancer.check_every") << "it has not found the new primary";
   line(20, "loadbalancer-0", "Server postgres/postgres-0 is DOWN");
   EXPECT_THAT(split("rows", 4, 20), testing::EndsWith("routing 7"));
   EXPECT_EQ(parts_.back().setting, "stack.loadbalancer.fall");
