@@ -1,9 +1,12 @@
 #include "harness/cli/matrix/try_fixes.h"
 
+#include <nlohmann/json.hpp>
 #include <ranges>
+#include <set>
 
 #include "harness/cli/matrix/assess_cluster.h"
 #include "harness/cli/matrix/fix_proposals.h"
+#include "harness/document/json_value.h"
 #include "harness/session/client/cell_client.h"
 #include "reports/assess/chart_fixes.h"
 #include "reports/assess/fix_report.h"
@@ -32,8 +35,12 @@ Result<std::vector<FailureOutcome>> run_trial_round(const std::vector<TrialRun>&
       test.says.reset();  // it is the digest of the scenario without the fix
       constexpr double kLongestRollOutS = 600;
       test.limit_s += kLongestRollOutS;
-      for (const std::string& one : all.fixes.at(*run.fix).overrides)
-        test.arguments.insert(test.arguments.end(), {"--set", one});
+      const FixProposal& fix = all.fixes.at(*run.fix);
+      for (const std::string& one : fix.overrides) test.arguments.insert(test.arguments.end(), {"--set", one});
+      // The run's own report lists the settings with which the servers started.
+      const std::string about =
+          fmt::format("{} with {}, applied after the servers had started.", run.failure, fix.title);
+      test.arguments.insert(test.arguments.end(), {"--set", "about=" + document::Json(about).dump()});
     }
   }
   if (with.options.cluster) plan = CHAMBER_TRY(with.options.cluster->arranged(std::move(plan)));
