@@ -83,6 +83,29 @@ void add_next_steps(Document& document, const Assessment& all) {
     document.command(fmt::format("keep-{}", index), command);
 }
 
+// The overrides only hand the team's own values to each run, and the warnings have a section of their own. Each failure
+// has other servers, so the number of runs in which a difference held says nothing.
+WhatWasTested tested_by_assessment(std::vector<matrix::CaseResult> cases) {
+  std::vector<std::string> differences;
+  for (matrix::CaseResult& test : cases) {
+    for (matrix::Attempt& attempt : test.attempts) {
+      RunSetup& setup = attempt.facts.setup;
+      setup.overrides.clear();
+      std::erase_if(setup.differences, [](const SetupDifference& one) { return !one.warning.empty(); });
+      for (const std::string& line : differences_for(setup)) {
+        if (!std::ranges::contains(differences, line)) differences.push_back(line);
+      }
+      if (!attempt.facts.origin) continue;
+      std::erase_if(attempt.facts.origin->files, [&](const FileDigest& file) {
+        return file.path.ends_with("/scenarios/" + test.values.back() + ".yaml");
+      });
+    }
+  }
+  WhatWasTested tested = what_was_tested(cases);
+  tested.differences = std::move(differences);
+  return tested;
+}
+
 Document assessment_as(const Assessment& all, AssessmentForm form) {
   const auto ran = std::ranges::count(all.outcomes, "", &FailureOutcome::no_verdict);
   Document document;
@@ -107,15 +130,7 @@ Document assessment_as(const Assessment& all, AssessmentForm form) {
 }  // namespace
 
 Assessment stored_assessment(const matrix::MatrixResult& result, const std::filesystem::path& folder) {
-  // The overrides only hand the team's own values to each run, and the warnings have a section of their own.
-  std::vector<matrix::CaseResult> cases = result.cases;
-  for (matrix::CaseResult& test : cases) {
-    for (matrix::Attempt& attempt : test.attempts) {
-      attempt.facts.setup.overrides.clear();
-      std::erase_if(attempt.facts.setup.differences, [](const SetupDifference& one) { return !one.warning.empty(); });
-    }
-  }
-  Assessment all{outcomes_of(result, folder), what_was_tested(cases), result};
+  Assessment all{outcomes_of(result, folder), tested_by_assessment(result.cases), result};
   for (const FailureOutcome& outcome : all.outcomes) {
     for (const std::string& line : outcome.not_tested) {
       if (!std::ranges::contains(all.not_tested, line)) all.not_tested.push_back(line);

@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "fixtures/platform/component_file.h"
+#include "harness/base/home.h"
 #include "harness/base/log.h"
 #include "matrix/matrix.h"
 #include "reports/answer/observations.h"
@@ -159,9 +160,12 @@ std::string key_sentences(const std::vector<WrittenKey>& keys) {
     std::vector<std::string> each;
     for (const WrittenKey& one : group)
       each.push_back((first.line == 0 && !first.file.empty() ? "no " : "") + spelled_key(one));
+    // The files of --example have a long path in the installation.
+    const bool is_installed = first.file.starts_with((home_folder() / "matrix").string());
+    const std::string file = is_installed ? std::filesystem::path(first.file).filename().string() : first.file;
     const std::string lead = first.file.empty() ? "It depends on"
-                             : first.line == 0  ? first.file + " has"
-                                                : fmt::format("{}:{} has", first.file, first.line);
+                             : first.line == 0  ? file + " has"
+                                                : fmt::format("{}:{} has", file, first.line);
     text += fmt::format("{}{} {}.", text.empty() ? "" : " ", lead, spoken_list(each));
   }
   return text;

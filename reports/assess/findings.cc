@@ -40,7 +40,7 @@ class RunAssessor {
     outcome_.operator_work = report_.help.text;
     for (const SetupDifference& one : report_.record.setup.differences) {
       if (!one.warning.empty() && !report_.record.platform)
-        outcome_.warnings.push_back(fmt::format("{}: {}", one.source, one.warning));
+        outcome_.warnings.push_back(fmt::format("{}: {}.", one.source, one.warning));
     }
     add_losses();
     add_failed_checks();
@@ -95,7 +95,7 @@ class RunAssessor {
       const DataLoss measured = data_loss(report_.verdict, loss.check->subject());
       const std::uint64_t count = measured.writes.value_or(loss.violation->count);
       AssessFinding& found = add(FindingKind::kData, static_cast<double>(count),
-                                 fmt::format("{}{} {} lost.", outcome_.loss_is_lower_bound ? "At least " : "",
+                                 fmt::format("{}{} {} lost.", outcome_.loss_is_lower_bound ? "At least " : "In all, ",
                                              plural(count, "acknowledged write"), count == 1 ? "was" : "were"));
       if (const auto bound = std::ranges::find_if(measured.losses, &Loss::at_least); bound != measured.losses.end())
         found.text += fmt::format(" They span the {} of lag that chamber injected.", seconds_text(bound->length_s));
