@@ -157,7 +157,12 @@ RunOrigin find_origin(const OriginRequest& request, const servers::Surroundings&
   }
   std::set<std::filesystem::path> paths;
   std::filesystem::path root = request.project;
-  if (!root.empty()) paths = files_of_plan(request.plan, root);
+  if (!root.empty()) {
+    paths = files_of_plan(request.plan, root);
+  } else {
+    for (const TeamFile& file : request.plan.stack.own_files.value_or(TeamHosts()).files)
+      add_file(file.path, file.path);
+  }
   if (const Result<std::string> text = request.platform.empty() ? "" : document::read_text(request.platform);
       text && !text->empty()) {
     const std::filesystem::path file = std::filesystem::absolute(request.platform).lexically_normal();
