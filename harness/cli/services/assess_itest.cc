@@ -81,6 +81,15 @@ TEST_F(AssessTest, ASingleNodeStaysDownInEveryReport) {
               ContainsRegex("1 finding .*1. stayed down .*The Vault leader dies +at least "));
 }
 
+TEST_F(AssessTest, EachFailureOfPostgresFitsBehindAPgBouncer) {
+  add_file("pgbouncer.ini", "[databases]\n* = host=db\n[pgbouncer]\nlisten_addr = *\nauth_file = /etc/users\n");
+  add_environment("files: {pgbouncer: pgbouncer.ini}");
+  const Ended ended = chamber({"assess", "--plan-only"});
+  EXPECT_EQ(ended.code, 0) << ended.err;
+  EXPECT_THAT(ended.out, HasSubstr("postgres-many-clients"));
+  EXPECT_FALSE((ended.out + ended.err).contains("does not fit")) << ended.out;
+}
+
 // Without `option httpchk`, HAProxy sends a part of the connections to standbys, before the fault and after it.
 TEST_F(AssessTest, AnOutageThatNeverEndsFailsEveryReport) {
   add_file("haproxy.cfg",
