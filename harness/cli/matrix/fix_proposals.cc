@@ -54,7 +54,7 @@ class RolloutWriter {
       for (std::string& command : step.commands)
         command = text::replaced(command, "{changes}", fmt::to_string(fmt::join(arguments, " ")));
       add_step(step);
-      if (!step.commands.empty()) running_.push_back({"On the running system", step.text, step.commands});
+      if (!step.commands.empty()) running_.push_back({"To apply it", step.text, step.commands});
     }
     if (!rollout.edit.empty() || label_.empty()) label_ = rollout.label;
     needs_edit_ = needs_edit_ || !rollout.edit.empty();
