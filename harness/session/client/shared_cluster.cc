@@ -166,6 +166,7 @@ Result<void> SharedCluster::clear_for(const Request& request) {
 
 Result<void> SharedCluster::close_cell(const std::set<std::string>& removed) {
   CHAMBER_TRY(now_->cluster->connection().command({{"do", "close"}, {"removed", removed}}));
+  now_->is_used = true;
   return until_interrupted([&](const std::stop_token& stop) { return kind::remove_cell_objects(*now_->api, stop); });
 }
 
@@ -201,7 +202,8 @@ Result<void> SharedCluster::open_cell(const Request& request) {
   const auto limit = std::chrono::ceil<std::chrono::seconds>(*plan.timeouts.start);
   CHAMBER_TRY(
       cluster.connection().command({{"do", "up"}, {"until", kPhaseApplications}, {"timeout_s", limit.count()}}));
-  CHAMBER_TRY(cluster.connection().command({{"do", "restore"}}));
+  // A fault of another cell, such as a drain, may have hit these servers too.
+  if (now_->is_used) CHAMBER_TRY(cluster.connection().command({{"do", "restore"}}));
   return fill_cell(cluster.connection(), request.on_event);
 }
 

@@ -60,6 +60,7 @@ class SharedCluster {
     Releases::Indices installed = {};
     std::set<std::string> with_disks = {};  // components
     std::optional<ValueChange> rolled_out = {};
+    bool is_used = false;                // a cell was closed in it
     std::set<std::string> in_cell = {};  // the team's components in the open cell
     std::set<std::string> tested = {};   // those of them that its run loads or hits
   };
