@@ -31,6 +31,8 @@ Result<KeyPlace> place_in_patroni(const FixChange& change, const TeamHosts& team
   PostgresTrees trees = CHAMBER_TRY(PostgresTrees::read(team));
   // A parameter of the node's own file overrides that of the dynamic configuration.
   const bool is_local = trees.is_of_node && change.key.contains('.') && trees.patroni.find(change.key) != nullptr;
+  // A node without `bootstrap` never makes a new, empty cluster, and that must stay so.
+  if (trees.is_of_node && !is_local && !trees.has_bootstrap) return KeyPlace{"dynamic"};
   const std::string key = (trees.is_of_node && !is_local ? "bootstrap.dcs." : "") + change.key;
   return KeyPlace{is_local ? "local" : "dynamic",
                   fmt::format("`{}: {}`{}", key, change.value, file == nullptr ? " under `bootstrap.dcs`" : ""),
@@ -128,7 +130,7 @@ Result<FixEdits> edits_for(const CandidateFix& fix, const std::vector<FixChange>
       std::vector<FixChange>& made = edits.rollouts[place.rollout];
       if (!std::ranges::contains(made, change.key, &FixChange::key)) made.push_back(change);
       if (edits.backend.empty()) edits.backend = place.backend;
-      places.push_back(std::move(place));
+      if (place.edit) places.push_back(std::move(place));
     }
     if (places.empty()) continue;
     const std::string words = fmt::to_string(fmt::join(places | std::views::transform(&KeyPlace::words), " and "));

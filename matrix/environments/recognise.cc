@@ -15,6 +15,7 @@
 #include "harness/base/text.h"
 #include "harness/document/yaml_name.h"
 #include "matrix/matrix.h"
+#include "matrix/run/journal.h"
 #include "scenarios/words/words.h"
 
 namespace chamber::matrix {
@@ -34,7 +35,8 @@ struct FileSigns {
   std::string has;
   bool needs_name = false;  // `has` says too little, so a named file needs one of the names too
   std::string lacks = {};
-  std::string whole = {};  // it marks the whole configuration of a node; without it, every file is one
+  std::string whole = {};               // it marks the whole configuration of a node; without it, every file is one
+  std::vector<std::string> parts = {};  // names of files that are never the whole configuration
   const language::ComponentSpec* component = nullptr;
 };
 
@@ -47,7 +49,8 @@ Result<std::vector<FileSigns>> all_file_signs() {
           .required("has", &FileSigns::has, document::text(), "")
           .optional("needs_name", &FileSigns::needs_name, document::flag(), "")
           .optional("lacks", &FileSigns::lacks, document::text(), "")
-          .optional("whole", &FileSigns::whole, document::text(), "");
+          .optional("whole", &FileSigns::whole, document::text(), "")
+          .optional("parts", &FileSigns::parts, document::many(document::text()), "");
   std::vector<FileSigns> all;
   for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
     if (component.declaration) continue;
@@ -59,7 +62,8 @@ Result<std::vector<FileSigns>> all_file_signs() {
   return all;
 }
 
-// Sorted, and without hidden files and directories.
+// Sorted, and without hidden files and directories. A stored run has files that look like a server's, so it is left
+// out.
 Result<std::vector<fs::path>> files_to_recognise(const fs::path& directory) {
   std::vector<fs::path> files;
   std::error_code error;
@@ -67,7 +71,8 @@ Result<std::vector<fs::path>> files_to_recognise(const fs::path& directory) {
   for (fs::recursive_directory_iterator entry(directory, error), end; !error && entry != end; entry.increment(error)) {
     last = entry->path();
     std::error_code dangles;
-    if (last.filename().string().starts_with('.') || last.filename() == kLostAndFound) {
+    if (last.filename().string().starts_with('.') || last.filename() == kLostAndFound || holds_journal(last) ||
+        fs::exists(last / "history.bin", dangles)) {
       entry.disable_recursion_pending();
     } else if (!entry->is_directory(dangles)) {
       files.push_back(directory == "." ? last.lexically_normal() : last);
@@ -185,7 +190,9 @@ class Recognition {
     const bool is_of_server = std::ranges::contains(signs.component->files.kinds, signs.kind);
     TeamFile file{.component = signs.component->name, .kind = is_of_server ? signs.kind : "", .path = path};
     CHAMBER_CHECK(load_team_file("", file));
-    groups_[signs.kind].push_back({path, file.sha256, signs.whole.empty() || has_line(text, signs.whole)});
+    const bool is_whole = (signs.whole.empty() || has_line(text, signs.whole)) &&
+                          !std::ranges::contains(signs.parts, path.filename().string());
+    groups_[signs.kind].push_back({path, file.sha256, is_whole});
     return {};
   }
 

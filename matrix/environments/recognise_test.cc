@@ -103,7 +103,18 @@ TEST_F(RecogniseTest, RefusesWhatWouldCountAsTwoNodesAndATemplate) {
   const Path node = write("patroni.yml", "scope: s\n");
   EXPECT_THAT(found({node, node}), ElementsAre(Pair("patroni", ElementsAre("patroni.yml"))));
   EXPECT_THAT(found({node, write("shown.yml", "loop_wait: 5\n")}), refuses("not each the whole file of a node"));
+  EXPECT_THAT(found({write("postgresql.conf", "fsync = on\n"), write("postgresql.auto.conf", "fsync = off\n")}),
+              refuses("not each the whole file of a node"));
   EXPECT_THAT(found({write("patroni.yml.j2", "restapi:\n  listen: {{ address }}\n")}), refuses("is a template"));
+}
+
+TEST_F(RecogniseTest, TakesNoFileOfAStoredRun) {
+  write("vault.hcl", "storage \"raft\" {\n}\n");
+  write("assessed/matrix.lock", "");
+  write("assessed/journal.jsonl", R"({"matrix": "assess", "digest": "0", "shard": 1})");
+  write("run/history.bin", "");
+  for (const char* const plan : {"assessed/cells/a/1/plan.json", "run/plan.json"}) write(plan, R"({"seal": {}})");
+  EXPECT_THAT(found({root_}), ElementsAre(Pair("vault", ElementsAre("vault.hcl"))));
 }
 
 TEST_F(RecogniseTest, TellsARepositoryFromAlertRules) {

@@ -49,7 +49,10 @@ bool holds_journal(const fs::path& folder) {
 }
 
 Result<Journal> Journal::open(const fs::path& folder, const JournalHead& head, bool resume) {
-  CHAMBER_CHECK(create_private_output_directory(folder, holds_journal));
+  // The assessment of a repository has put its platform file there.
+  const auto is_platform = [](const fs::path& entry) { return entry.filename() == "platform.yaml"; };
+  CHAMBER_CHECK(create_private_output_directory(
+      folder, [&](const fs::path& own) { return holds_journal(own) || all_entries(own, is_platform); }));
   Fd lock(::open((folder / kLock).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock.valid()) return fail_errno(errno, "creating {}", (folder / kLock).string());
   if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {

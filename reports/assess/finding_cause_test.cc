@@ -18,7 +18,9 @@ class FindingCauses : public testing::Test {
   using Kind = AssessFinding::Kind;
 
   void read(const std::string& component, const std::string& kind, const std::string& path, const std::string& text) {
-    TeamHosts team{.files = {{.component = component, .kind = kind, .path = path, .content = text}}};
+    read(component, {.files = {{.component = component, .kind = kind, .path = path, .content = text}}});
+  }
+  void read(const std::string& component, TeamHosts team) {
     const language::Vocabulary& vocabulary = language::standard_vocabulary();
     ASSERT_TRUE(survey_team(vocabulary, team));
     const auto reading = read_team_files(*vocabulary.component(component), team);
@@ -96,6 +98,19 @@ TEST_F(FindingCauses, QuoteNoLoginOfEtcd) {
        "postgresql: {listen: '0.0.0.0:5432', data_dir: /srv/a}\n");
   logged_ = "waiting on etcd";
   EXPECT_THAT(cause("postgres-etcd-member-lost", Kind::kOutage), EndsWith("p.yml:4 has `url: e1:2379`."));
+}
+
+TEST_F(FindingCauses, TakeTheDynamicConfigurationFromTheFirstNode) {
+  TeamHosts team;
+  for (const char* const text :
+       {"name: a\nbootstrap: {dcs: {postgresql: {parameters: {archive_mode: 'on', fsync: off}}}}\n", "name: b\n"}) {
+    const int node = static_cast<int>(team.files.size());
+    team.files.push_back({.component = "postgres", .kind = "patroni", .path = std::to_string(node), .content = text});
+    team.files.back().node = node;
+  }
+  read("postgres", team);
+  EXPECT_THAT(cause("postgres-loses-power", Kind::kData, "stack.postgres.fsync"), EndsWith("0:2 has `fsync: off`."));
+  EXPECT_THAT(outcome_.warnings, testing::IsEmpty());
 }
 
 TEST_F(FindingCauses, WarnOfAMissingWalArchive) {

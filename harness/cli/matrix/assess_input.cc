@@ -141,7 +141,7 @@ Result<matrix::AssessRequest> AssessInput::of_repository(const fs::path& reposit
   if (!matrix::holds_journal(out)) {
     std::error_code reported_below;
     has_made_directory_ = !fs::exists(out, reported_below);
-    CHAMBER_CHECK(create_output_directory(out));
+    CHAMBER_CHECK(create_private_output_directory(out));
     platform_ = file;
     CHAMBER_CHECK(write_whole(file, text));
   } else if (document::read_text(file).value_or("") != text) {

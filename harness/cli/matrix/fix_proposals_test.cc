@@ -108,6 +108,10 @@ TEST_F(FixProposals, AreNotMadeForAnotherStorageOrManagerOrABetterValue) {
   EXPECT_THAT(proposed("postgres-dies", kData, "", {{"postgres.replication", "strict"}}), IsEmpty());
   EXPECT_THAT(proposed("postgres-dies", kOutage, "stack.postgres.ttl", {{"postgres.ttl", "15s"}}), IsEmpty());
   EXPECT_THAT(proposed("postgres-host-lost", kOutage), IsEmpty()) << "the HAProxy is chamber's own";
+  EXPECT_THAT(proposed("postgres-recovery-hangs", kOutage, "", {{"postgres.primary_start_timeout", "5m"}}), IsEmpty());
+  EXPECT_THAT(proposed("postgres-recovery-hangs", kOutage, "",
+                       {{"postgres.primary_start_timeout", "5m"}, {"postgres.replication", "synchronous"}}),
+              testing::SizeIs(1));
   EXPECT_EQ(for_ttl().title, "ttl: 20, loop_wait: 5");
   EXPECT_EQ(for_ttl().not_tried, std::vector<std::string>{"postgres-stalls"});
 }
@@ -137,13 +141,30 @@ TEST_F(FixProposals, EditEachNodesOwnParameterAndReload) {
 TEST_F(FixProposals, DescribeAnEditThatIsNotSafe) {
   for (const char* const file :
        {"{scope: a, bootstrap: {dcs: {ttl: 60}}, restapi: {authentication: {username: u, password: Zebra}}}\n",
-        "scope: a\nbootstrap:\n  dcs: &shared\n    ttl: 60\ntags: *shared\n"}) {
+        "scope: a\nbootstrap:\n  dcs: &shared\n    ttl: 60\ntags: *shared\n",
+        "scope: a\nbootstrap:\n  dcs: {ttl: 60, postgresql: {parameters: {archive_command: 'put -u a:Zebra %p'}}}\n"}) {
     give("patroni", "p.yml", file);
     const FixProposal fix = for_ttl();
     EXPECT_EQ(fix.patch, "");
     EXPECT_THAT(fix.instructions.at(1).text,
                 AllOf(HasSubstr("In p.yml, write `bootstrap.dcs.ttl: 20`"), Not(HasSubstr("Zebra"))));
   }
+}
+
+TEST_F(FixProposals, PatchNoLineThatAnotherBackendHasToo) {
+  const std::string servers = "  default-server inter 3s\n  server a a:5432 check port 8008\n";
+  give("haproxy", "lb.cfg",
+       "listen rw\n  bind :5000\n  option httpchk GET /primary\n" + servers +
+           "listen ro\n  bind :5001\n  option httpchk GET /replica\n" + servers);
+  const FixProposal fix = proposed("postgres-host-lost", AssessFinding::Kind::kOutage).at(0);
+  EXPECT_EQ(fix.patch, "");
+  EXPECT_THAT(fix.instructions.at(0).text, HasSubstr("for each server of `listen rw`"));
+}
+
+TEST_F(FixProposals, GiveNoNodeABootstrapSection) {
+  give("patroni", "a.yml", "scope: s\nname: a\nbootstrap:\n  dcs:\n    ttl: 60\n");
+  give("patroni", "b.yml", "scope: s\nname: b\n");
+  EXPECT_THAT(for_ttl().patch, AllOf(HasSubstr("a.yml"), Not(HasSubstr("b.yml"))));
 }
 
 TEST_F(FixProposals, PatchSeededLayoutsOfEachFile) {
@@ -163,7 +184,7 @@ TEST_F(FixProposals, PatchSeededLayoutsOfEachFile) {
              laid_out(any({"scope: a~\nbootstrap:~\n>dcs:~\n>>ttl: 60~\n>>synchronous_mode: 'off'~",
                            "ttl: \"60\"~\nloop_wait: 9", "scope: a\nbootstrap: {dcs: {ttl: 60, synchronous_mode: no}}~",
                            "scope: é\nbootstrap:\n>dcs: {}~", "scope: a\nbootstrap:\n>dcs:~\n>initdb: [data-checksums]",
-                           "# Ours\nscope: a~\nname: b",
+                           "# Ours\nbootstrap:~\n>initdb: [data-checksums]\nname: b",
                            "{\n>\"scope\": \"a\",\n>\"bootstrap\": {\n>>\"dcs\": {\n>>>\"ttl\": 60\n>>}\n>}\n}"}) +
                       any({"", "\n"}))},
         {"vault", laid_out(any({"storage \"raft\" {~\n>path = \"/v\"~\n}\n", "backend \"raft\" { path = \"/v\" }~",
