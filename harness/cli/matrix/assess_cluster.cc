@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/cli/matrix/matrix_needs.h"
+#include "harness/process/error_json.h"
 #include "harness/session/client/shared_cluster.h"
 #include "harness/session/platform/platform_fit.h"
 #include "matrix/plan/fitting.h"
@@ -122,6 +123,8 @@ Result<std::filesystem::path> AssessCluster::prepare(const matrix::Case& test, c
     if (event.value("state", "") == "started") note(event.value("name", ""));
   });
   note("");
+  // The error goes into a log and the report, and only this process knows the generated secrets.
+  if (!cell) return std::unexpected(error_from_json(error_to_json(cell.error())));
   return cell;
 }
 

@@ -417,7 +417,9 @@ Result<RanMatrix> run_planned(const matrix::Plan& made, const MatrixOptions& opt
   if (attaches_to_platform(made)) running.jobs = 1;
   if (options.cpus > 0) running.machine.cpus = std::min(running.machine.cpus, options.cpus);
   Targets targets;
-  if (options.runner.empty()) {
+  // A cluster that is up has carried these failures, and its own memory would count against this machine.
+  const bool has_cluster = options.cluster && !options.cluster->kubeconfig().empty();
+  if (options.runner.empty() && !has_cluster) {
     // Asked before anything is started; a stand-in for `chamber run` needs nothing of the kind.
     running.cannot = [&](const matrix::Case& test) { return why_not_here(test, catalogue, options.common, targets); };
   }

@@ -55,7 +55,8 @@ Result<fs::path> SharedCluster::prepare(const language::Plan& plan, const fs::pa
   Request request{plan, CHAMBER_TRY(target_.stack_for(plan)), {}, parent, on_event};
   const TeamPlatform foreseen = CHAMBER_TRY(target_.expected_platform(plan));
   for (const FoundComponent* const found : tested_by(foreseen, plan)) request.components.insert(found->component);
-  const std::string of_components = fmt::format("{}", request.components);
+  // Servers that do not come up on fault-injecting disks may well do so on plain ones.
+  const std::string of_components = fmt::format("{} {}", request.components, request.stack.loses_power);
   const std::string of_values = fmt::format("values {}", plan.chart_values);
   for (const std::string& key : {of_components, of_values}) {
     if (const auto known = failures_.find(key); known != failures_.end()) return std::unexpected(known->second);
