@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/base/home.h"
+#include "harness/base/text.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/list_command.h"
 #include "harness/cli/matrix/matrix_commands.h"
@@ -208,6 +209,25 @@ TEST_F(Repository, ReportsAndRefusesARequiredScenarioThatNeedsKubernetes) {
                                   text_of("out/matrix.html"), text_of("gate/gate.md"), text_of("gate/gate.json")}) {
     EXPECT_THAT(text, HasSubstr("failover/pod-evicted"));
     EXPECT_THAT(text, HasSubstr("vault.seal=transit of the environment live is not applied"));
+  }
+}
+
+TEST_F(Repository, AddsAnEnvironmentToAFileWithCrlfLineEnds) {
+  const fs::path file = ".chamber/matrix/environments.yaml";
+  write("patroni.yml", "scope: s\nname: a\n");
+  const auto after_init = [&](const std::string& before) {
+    write(file, before);
+    const Ended ended = run([] { return init_command({.ci = "", .files = {"patroni.yml"}}); });
+    EXPECT_EQ(ended.code, 0) << ended.err;
+    return text_of(file);
+  };
+  ASSERT_EQ(init().code, 0);
+  for (const std::string& clean :
+       {text_of(file), std::string("# None yet.\nenvironments: # ours\n\n    # One.\n    one: {about: One.}\n")}) {
+    const std::string expected = text::replaced(after_init(clean), "\n", "\r\n");
+    EXPECT_THAT(expected, HasSubstr("patroni.yml"));
+    EXPECT_EQ(after_init(text::replaced(clean, "\n", "\r\n")), expected);
+    EXPECT_EQ(after_init(expected), expected);
   }
 }
 

@@ -7,6 +7,7 @@
 #include "fixtures/registry/registry.h"
 #include "harness/base/clock.h"
 #include "harness/base/home.h"
+#include "harness/base/text.h"
 #include "harness/cli/new_command.h"
 #include "harness/document/parse.h"
 #include "harness/document/yaml_name.h"
@@ -29,7 +30,7 @@ std::string own_text_of(const fs::path& project, const fs::path& name) {
     return whole.starts_with(kSchemaComment) ? whole.substr(whole.find('\n') + 1) : whole;
   };
   std::string text = body_of(project / name);
-  if (text == body_of(home_folder() / "ci/init" / name)) text.clear();
+  if (text::replaced(text, "\r\n", "\n") == body_of(home_folder() / "ci/init" / name)) text.clear();
   return text;
 }
 
@@ -43,15 +44,19 @@ Result<std::string> environments_with(const matrix::RecognisedFiles& files, cons
   };
   std::error_code problem;
   std::string text = fs::exists(file, problem) ? CHAMBER_TRY(document::read_text(file)) : "";
+  const bool has_crlf = text.contains("\r\n");
+  const auto with_its_ends = [&](const std::string& added) {
+    return has_crlf ? text::replaced(added, "\n", "\r\n") : added;
+  };
   // The template's matrices name its environment, so that one is replaced only by one of the same name.
   if (text.empty() || (name == kFirstEnvironment && own_text_of(project, "matrix/environments.yaml").empty()))
-    return fmt::format("default: {}\nenvironments:\n{}", name, entry("  "));
+    return with_its_ends(fmt::format("default: {}\nenvironments:\n{}", name, entry("  ")));
   const matrix::Environments before = CHAMBER_TRY(matrix::read_environments(text, file.string()));
   std::smatch head;
-  const bool has_head =
-      std::regex_search(text, head, std::regex(R"((?:^|\n)environments:[ \t]*(?:#.*)?\n(?=(?:\s*(?:#.*)?\n)*( +)\S))"));
+  const bool has_head = std::regex_search(
+      text, head, std::regex(R"((?:^|\n)environments:[ \t]*(?:#.*)?\r?\n(?=(?:\s*(?:#.*\r?)?\n)*( +)\S))"));
   const std::string indent = has_head ? head[1].str() : "  ";
-  const std::string lines = entry(indent);
+  const std::string lines = with_its_ends(entry(indent));
   if (const auto other = before.environments.find(name); other != before.environments.end()) {
     const std::size_t at = text.find("\n" + lines);
     if (at != std::string::npos && !text.substr(at + 1 + lines.size()).starts_with(indent + " ")) return text;
@@ -61,7 +66,7 @@ Result<std::string> environments_with(const matrix::RecognisedFiles& files, cons
   if (has_head) {
     text.insert(static_cast<std::size_t>(head.position() + head.length()), lines);
   } else {
-    text += fmt::format("{}environments:\n{}", text.ends_with('\n') ? "" : "\n", lines);
+    text += with_its_ends(text.ends_with('\n') ? "environments:\n" : "\nenvironments:\n") + lines;
   }
   if (matrix::read_environments(text, file.string())) return text;
   return fail(ErrorKind::kInput, "chamber cannot add lines to {}; write this under `environments`:\n{}", file.string(),
