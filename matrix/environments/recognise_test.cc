@@ -14,7 +14,6 @@ namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::Pair;
 using testing::UnorderedElementsAre;
 
 class RecogniseTest : public testing::Test {
@@ -40,7 +39,9 @@ class RecogniseTest : public testing::Test {
     return all;
   }
 
-  static auto refuses(const std::string& words) { return ElementsAre(Pair("error", ElementsAre(HasSubstr(words)))); }
+  static auto refuses(const std::string& words) {
+    return ElementsAre(testing::Pair("error", ElementsAre(HasSubstr(words))));
+  }
 
   const Path root_ = Path(testing::TempDir()) / ("recognise-" + std::to_string(getpid()));
 };
@@ -58,7 +59,7 @@ TEST_F(RecogniseTest, KnowsEveryKindByItsContent) {
       {"minio", "MINIO_VOLUMES=\"/data\"\n"},
       {"rules", "groups:\n- name: a\n  rules:\n  - alert: Down\n    annotations: {a: '{{ $value }}'}\n"}};
   for (const auto& [kind, text] : samples)
-    EXPECT_THAT(found({write("copy.txt", text)}), ElementsAre(Pair(kind, ElementsAre("copy.txt"))));
+    EXPECT_THAT(found({write("copy.txt", text)}), ElementsAre(testing::Pair(kind, ElementsAre("copy.txt"))));
   for (const language::ComponentSpec& component : language::standard_vocabulary().components) {
     for (const std::string& kind : component.files.kinds) EXPECT_TRUE(samples.contains(kind)) << kind;
   }
@@ -81,7 +82,7 @@ TEST_F(RecogniseTest, SkipsInADirectoryWhatItRefusesByName) {
   write("lb/haproxy.cfg", "listen rw\n");
   write("lb/haproxy.cfg.bak", "listen rw\n");
   write(".git/haproxy.cfg", "listen rw\n");
-  EXPECT_THAT(found({root_}), ElementsAre(Pair("haproxy", ElementsAre("lb/haproxy.cfg"))));
+  EXPECT_THAT(found({root_}), ElementsAre(testing::Pair("haproxy", ElementsAre("lb/haproxy.cfg"))));
   EXPECT_EQ(recognise_files({root_}).value().skipped.size(), others.size() + 1);
 }
 
@@ -92,16 +93,17 @@ TEST_F(RecogniseTest, TakesADirectoryForEachHost) {
     write(host + "/vault.d/listener.hcl", "listener \"tcp\" {\n}\n");
   }
   for (const std::string host : {"a", "b", "repo"}) write(host + "/pgbackrest.conf", "[global]\nrepo1-type=s3\n");
-  EXPECT_THAT(found({root_}), UnorderedElementsAre(Pair("patroni", ElementsAre("a/patroni.yml", "b/patroni.yml")),
-                                                   Pair("vault", ElementsAre("a/vault.d", "b/vault.d")),
-                                                   Pair("pgbackrest", ElementsAre("a/pgbackrest.conf"))));
+  EXPECT_THAT(found({root_}),
+              UnorderedElementsAre(testing::Pair("patroni", ElementsAre("a/patroni.yml", "b/patroni.yml")),
+                                   testing::Pair("vault", ElementsAre("a/vault.d", "b/vault.d")),
+                                   testing::Pair("pgbackrest", ElementsAre("a/pgbackrest.conf"))));
   write("repo/pgbackrest.conf", "[global]\nrepo1-type=posix\n");
   EXPECT_THAT(found({root_}), refuses("not one for each of the 2 nodes"));
 }
 
 TEST_F(RecogniseTest, RefusesWhatWouldCountAsTwoNodesAndATemplate) {
   const Path node = write("patroni.yml", "scope: s\n");
-  EXPECT_THAT(found({node, node}), ElementsAre(Pair("patroni", ElementsAre("patroni.yml"))));
+  EXPECT_THAT(found({node, node}), ElementsAre(testing::Pair("patroni", ElementsAre("patroni.yml"))));
   EXPECT_THAT(found({node, write("shown.yml", "loop_wait: 5\n")}), refuses("not each the whole file of a node"));
   EXPECT_THAT(found({write("postgresql.conf", "fsync = on\n"), write("postgresql.auto.conf", "fsync = off\n")}),
               refuses("not each the whole file of a node"));
@@ -114,7 +116,7 @@ TEST_F(RecogniseTest, TakesNoFileOfAStoredRun) {
   write("assessed/journal.jsonl", R"({"matrix": "assess", "digest": "0", "shard": 1})");
   write("run/history.bin", "");
   for (const char* const plan : {"assessed/cells/a/1/plan.json", "run/plan.json"}) write(plan, R"({"seal": {}})");
-  EXPECT_THAT(found({root_}), ElementsAre(Pair("vault", ElementsAre("vault.hcl"))));
+  EXPECT_THAT(found({root_}), ElementsAre(testing::Pair("vault", ElementsAre("vault.hcl"))));
 }
 
 TEST_F(RecogniseTest, TellsARepositoryFromAlertRules) {
