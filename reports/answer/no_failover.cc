@@ -33,8 +33,8 @@ std::string no_failover_sentences(const Report& report) {
     if (longest == nullptr || lost.undo - lost.from > longest->undo - longest->from) longest = &lost;
   }
   if (longest == nullptr) return "";
-  const std::string fact = fmt::format("{} was away for {}, and no other node became {}.", longest->node,
-                                       seconds_text(seconds(longest->undo - longest->from)), longest->role);
+  std::string fact = fmt::format("{} was away for {}, and no other node became {}.", longest->node,
+                                 seconds_text(seconds(longest->undo - longest->from)), longest->role);
   // The role's budget is not that of a leader whose recovery hangs.
   const auto of_role = report.plan.failover_rules.budgets.find(longest->role);
   if (of_role != report.plan.failover_rules.budgets.end() && longest->budget < of_role->second) return fact;

@@ -307,7 +307,7 @@ TEST_F(OutagePartsTest, RoutingLastsUntilTheOldPrimaryIsDroppedForGood) {
 }
 
 TEST_F(OutagePartsTest, RoutingNamesTheChecksThatEndedIt) {
-  plan({"stack.loadbalancer.check_every=2s", "stack.loadbalancer.rise=4"});
+  plan({"stack.loadbalancer.check_every=2s", "stack.loadbalancer.rise=4", "stack.loadbalancer.fall=3"});
   fault("kill postgres-0", 4, 50);
   line(12, "postgres-1", "INFO: promoted self to leader by acquiring session lock");
   line(13, "postgres-1", kReady);

@@ -128,7 +128,7 @@ TEST_F(FixProposals, RunTheCommandThatTheyPrint) {
 }
 
 TEST_F(FixProposals, EditEachNodesOwnParameterAndReload) {
-  const std::string file = "scope: a\npostgresql:\n  parameters: {fsync: off, work_mem: 8MB}\n";
+  const std::string file = "scope: a\npostgresql:\n  data_dir: /d\n  parameters: {fsync: off, work_mem: 8MB}\n";
   for (const char* const name : {"db 1.yml", "db2.yml"}) give("patroni", name, file);
   const FixProposal fix =
       proposed("postgres-loses-power", AssessFinding::Kind::kData, "", {{"postgres.fsync", "false"}}).at(0);
