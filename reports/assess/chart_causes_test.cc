@@ -11,7 +11,7 @@ namespace {
 class ChartCauses : public testing::Test {
  protected:
   void warn(const Weakness& weakness, const std::string& text = "weak", const std::string& object = "Cluster db/a") {
-    if (!report_.record.platform) report_.record.platform.emplace();
+    if (!report_.record.platform) report_.record.platform.emplace(RunRecord::Platform{.file = ""});
     report_.record.platform->remarks.push_back({text, object, "", "", weakness});
   }
   FailureOutcome assessed(const std::string& failure, const AssessFinding& finding,

@@ -83,10 +83,11 @@ TEST_F(OutagePartsTest, NodesThatStayedSealedAreNamedUntilOneIsUnsealed) {
 TEST_F(OutagePartsTest, AStaleEndpointNeedsItsWarningAndAPartialOutage) {
   fault("kill vault-0", 4, 50);
   elect(12, 13);
-  record_.platform.emplace();
+  record_.platform.emplace(RunRecord::Platform{.file = ""});
   EXPECT_THAT(split("vault.register", 4, 50, 9.5), testing::EndsWith("unattributed 37"));
   const Weakness stale{.evidence = Weakness::Evidence::kStaleEndpoint, .cause = "it stays", .edit = {.advice = "Set."}};
-  record_.platform.emplace().remarks = {{"stale", "Service vault/vault-active", "vault downtime", "", stale}};
+  record_.platform.emplace(RunRecord::Platform{.file = ""}).remarks = {
+      {"stale", "Service vault/vault-active", "vault downtime", "", stale}};
   EXPECT_THAT(split("vault.register", 4, 50, 9.5), testing::EndsWith("routing 37"));
   EXPECT_THAT(advice_.cause, testing::EndsWith("because it stays."));
   EXPECT_EQ(advice_.next, "Set.");

@@ -16,7 +16,7 @@
 namespace chamber {
 namespace {
 
-// On two idle cores, with the charts of Vault, CloudNativePG and ZITADEL.
+// Rough times for two cores.
 constexpr double kClusterSeconds = 45;
 constexpr double kInstallSecondsPerPod = 20;
 constexpr double kRemovalSeconds = 20;
