@@ -215,7 +215,7 @@ def kubernetes_parts() -> Iterator[Part]:
                    Command(f'python3 -m ci.flux_comparison {CHAMBER} --out "$RESULTS/flux-comparison"'),
                    Command('PATH="$(ci/go-folder):$PATH" /usr/bin/python3 -m ci.flux_comparison.schemas')))
     yield Part("kind-rollouts", "changes that are rolled out under load", WITH_CLUSTER, (tests(r"Rollout\w*AtNight\.", 4),))
-    yield Part("kind-assess", "an assessment in one cluster", WITH_CLUSTER, (tests(r"^OneClusterAtNight\.", 2),))
+    yield Part("kind-one-cluster", "an assessment in one cluster", WITH_CLUSTER, (tests(r"^OneClusterAtNight\.", 2),))
     yield Part("kind-package", "kind from an installed copy", WITH_CLUSTER, (Command("ci/kind-package-test"),))
     yield Part("matrix-job", "a matrix as a Kubernetes Job, and the test cluster's own test", WITH_CLUSTER,
                (tests("^MatrixJob$", 1), Command("python3 -m unittest ci.staging.selfcheck", files=r"/selfcheck\.py$")))

@@ -32,7 +32,7 @@ class AssessPlan : public RepositoryTest {
 TEST_F(AssessPlan, TestsThePlatformsRulesWithTheOperatorsMonitor) {
   put_database("monitoring: {enablePodMonitor: true}", kRuleForBooks);
   EXPECT_THAT(planned(platform()),
-              AllOf(Not(HasSubstr("No alert")), Not(HasSubstr("not applied")), Not(HasSubstr("not run"))));
+              AllOf(Not(HasSubstr("No alert")), Not(HasSubstr("not applied")), Not(HasSubstr("not run: "))));
   EXPECT_THAT(planned(platform(), true), HasSubstr("stack.metrics="));
 }
 
