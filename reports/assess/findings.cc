@@ -64,7 +64,6 @@ class RunAssessor {
     outage_ = longest_outage(*workload_);
     outcome_.down_s = down.seconds;
     outcome_.lost = down.lost_writes;
-    if (workload_->latency) outcome_.median_ms = workload_->latency->p50;
     outcome_.is_lower_bound = down.is_lower_bound();
     outcome_.loss_is_lower_bound = down.loss_is_lower_bound();
     if (outage_ != nullptr) outcome_.parts = outage_->parts;

@@ -46,7 +46,6 @@ struct FailureOutcome {
   bool is_lower_bound = false;
   std::optional<std::uint64_t> lost = {};  // none: not known
   std::string alert = {};                  // empty: there are no rules
-  std::optional<double> median_ms = {};
   std::vector<AssessFinding> findings = {};
   std::vector<std::string> warnings = {};            // about the team's files, which no failure can measure
   std::map<std::string, std::string> settings = {};  // of its plan

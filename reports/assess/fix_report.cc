@@ -85,21 +85,6 @@ void add_trial_table(Document& document, const FixTrial& trial) {
   if (same > 0) document.text(fmt::format("It made no difference to {}.", plural(same, "other failure")));
 }
 
-// Of the failure that the fix is for.
-std::string trial_latency_text(const FixTrial& trial) {
-  const auto latency = [](const std::vector<FailureOutcome>& runs) {
-    std::vector<double> medians;
-    for (const FailureOutcome& run : runs) {
-      if (run.median_ms) medians.push_back(*run.median_ms);
-    }
-    return median(medians);
-  };
-  const TrialRow* const row = trial.row(trial.fix.failure);
-  if (row == nullptr || latency(row->with) == 0 || latency(row->without) == 0) return "";
-  return fmt::format("A request took {} with it, and {} without. Your network and disks decide that cost.",
-                     milliseconds_text(latency(row->with)), milliseconds_text(latency(row->without)));
-}
-
 // Each reason once.
 std::vector<std::string> trial_gaps(const FixTrial& trial) {
   std::map<std::string, std::set<std::string>> failures;
@@ -133,7 +118,6 @@ void add_one_trial(Document& document, const FixTrial& trial, int& commands) {
   if (verdict == FixVerdict::kRecommended && !fix.not_tried.empty()) word += " as far as it was tried";
   document.subheading(fmt::format("{}: {}", word, fix.title));
   add_trial_table(document, trial);
-  document.text({{trial_latency_text(trial), Phrase::kSoft}});
   if (!fix.not_tried.empty()) {
     document.pair("Not tried", fmt::format("It may have a cost at {}. Assess all failures before you apply it.",
                                            fmt::join(fix.not_tried, ", ")));
