@@ -213,7 +213,7 @@ TEST_F(InitFrom, TakesNoFileThatAnApplicationExcludes) {
   put("apps/templates/db.yaml", chart("postgresql"));
   const Ended ended = init();
   EXPECT_THAT(text_of(platform()),
-              AllOf(HasSubstr("Application/argocd/vault"), Not(HasSubstr("minio")), Not(HasSubstr("postgresql"))));
+              AllOf(HasSubstr("Application/team/vault"), Not(HasSubstr("minio")), Not(HasSubstr("postgresql"))));
   EXPECT_THAT(ended.out, HasSubstr("the Application root excludes it"));
 }
 
