@@ -105,7 +105,7 @@ TEST_F(StepsTest, AServersLogIsMaskedAtOnceAndItsSecretIsStillALeak) {
               "environment: {API_TOKEN: made-up-token-of-web}\nworkloads: {up: {operations: {up: {get: /up}}}}\n");
   add_web_scenario("1s", "", kWebIsServed);
   const Process running = start({"run", "web", "--set", "duration=10m", "--out", root_ / "runs/killed"});
-  wait_for_words(running, "web for ");
+  wait_for_words(running, "The load of web runs for ");
   const Traces traces = Traces::of(root_);
   ASSERT_TRUE(running.signal(SIGKILL));
   expect_nothing_left(traces);
