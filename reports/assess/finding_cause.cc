@@ -8,6 +8,7 @@
 #include "fixtures/platform/component_file.h"
 #include "harness/base/home.h"
 #include "harness/base/log.h"
+#include "harness/base/text.h"
 #include "matrix/matrix.h"
 #include "reports/answer/observations.h"
 #include "reports/run/report.h"
@@ -31,6 +32,7 @@ class CauseFinder {
         finding.kind == AssessFinding::Kind::kData ? outcome_.loss_is_lower_bound : outcome_.is_lower_bound;
     if (!std::ranges::contains(rule.findings, finding.kind_name()) || (rule.at_least && !is_bound)) return false;
     if (!rule.when.empty() && std::ranges::none_of(rule.when, is_planned)) return false;
+    if (!rule.written.empty() && !is_written(rule)) return false;
     if (rule.failures.empty() && rule.logs.empty()) return rule.setting == finding.setting;
     return (rule.failures.empty() || std::ranges::any_of(rule.failures, is_failure)) &&
            (rule.logs.empty() || was_logged_(rule.logs));
@@ -65,6 +67,14 @@ class CauseFinder {
   [[nodiscard]] std::string planned(const std::string& path) const {
     const auto found = outcome_.settings.find(path);
     return found == outcome_.settings.end() ? "" : found->second;
+  }
+  [[nodiscard]] bool is_written(const CauseRule& rule) const {
+    const auto has_value = [&](const WrittenKey& key) {
+      return std::ranges::any_of(rule.written, [&](const std::string& pattern) {
+        return matrix::fits_pattern(pattern, text::lower(key.value));
+      });
+    };
+    return !is_overridden(rule.setting) && std::ranges::any_of(quoted(rule, rule.keys.front()), has_value);
   }
   [[nodiscard]] bool is_overridden(const std::string& path) const {
     return setup_.overrides.contains(path) && !setup_.repeats_files(path);
@@ -101,6 +111,7 @@ Result<std::vector<CauseRule>> cause_rules() {
                                        .optional("failures", &R::failures, document::many(document::text()), "")
                                        .optional("logs", &R::logs, document::many(document::text()), "")
                                        .optional("when", &R::when, document::many(document::text()), "")
+                                       .optional("written", &R::written, document::many(document::text()), "")
                                        .optional("at_least", &R::at_least, document::flag(), "")
                                        .required("keys", &R::keys, document::list_of(document::text(), "a list", 1), "")
                                        .required("because", &R::because, document::text(), "");

@@ -21,6 +21,7 @@ struct CauseRule {
   std::vector<std::string> failures = {};  // as patterns
   std::vector<std::string> logs = {};      // a server logged one of these after the failure began
   std::vector<std::string> when = {};      // the plan has one of these: "stack.postgres.fsync=false"
+  std::vector<std::string> written = {};   // as patterns; the files have the first key with such a value
   bool at_least = false;                   // the finding's figure must be a lower bound
   std::vector<std::string> keys = {};      // as the component's reader of files quotes them
   std::string because = {};

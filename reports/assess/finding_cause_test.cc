@@ -53,11 +53,26 @@ TEST_F(FindingCauses, NameTheKeyAsTheFileSpellsItOrSayThatItIsMissing) {
               EndsWith("p.yml:2 has `master_start_timeout: 3600`."));
   EXPECT_THAT(cause("postgres-loses-power", Kind::kData, "stack.postgres.fsync"),
               EndsWith("p.yml:4 has `fsync: off`."));
+  // The plan lacks the setting if only a later node's file has it.
+  EXPECT_THAT(cause("postgres-loses-power", Kind::kStayedDown), EndsWith("p.yml:4 has `fsync: off`."));
   EXPECT_THAT(cause("postgres-dies", Kind::kData, "stack.postgres.replication"),
               EndsWith("p.yml has no `synchronous_mode`."));
   outcome_.loss_is_lower_bound = true;
   EXPECT_THAT(cause("postgres-lags-and-dies", Kind::kData, "stack.postgres.replication"),
               EndsWith("no `maximum_lag_on_failover` (default: 1048576)."));
+}
+
+TEST_F(FindingCauses, BlameAHealthCheckOnlyIfStandbysPassIt) {
+  logged_ = "in a read-only transaction";
+  read_checks("rise 2");
+  EXPECT_EQ(cause("postgres-dies", Kind::kFailingBefore), "");
+  const std::string servers = "  server a a:5432 check port 8008\n  server b b:5432 check port 8008\n";
+  read("loadbalancer", "haproxy", "lb.cfg", "listen writes\n  bind :6000\n  option httpchk GET /health\n" + servers);
+  EXPECT_THAT(cause("postgres-dies", Kind::kFailingBefore), EndsWith("lb.cfg:3 has `option httpchk /health`."));
+  read("loadbalancer", "haproxy", "lb.cfg", "listen writes\n  bind :6000\n" + servers);
+  EXPECT_THAT(cause("postgres-dies", Kind::kStayedDown), EndsWith("lb.cfg has no `option httpchk`."));
+  logged_ = "promoted self to leader";
+  EXPECT_EQ(cause("postgres-dies", Kind::kStayedDown), "");
 }
 
 TEST_F(FindingCauses, QuoteNoValueThatASettingReplaced) {
