@@ -59,17 +59,16 @@ Result<PlacedCase> placed(matrix::Case test, const language::Plan& plan, const T
 void count_installations(std::vector<PlacedCase>& all) {
   std::set<std::string> installed;
   bool has_cluster = false;
-  bool has_disks = false;
+  std::map<std::string, bool> has_disks;
   for (PlacedCase& needs : all) {
     if (needs.test.cannot) continue;
     double& seconds = needs.test.estimate.seconds;
     seconds += (std::exchange(has_cluster, true) ? 0 : kClusterSeconds) - matrix::kKindSeconds;
-    const bool gets_disks = needs.needs_disks && !has_disks;
-    has_disks = needs.needs_disks;
     for (const auto& [component, pods] : needs.pods) {
+      const bool changes_disks = std::exchange(has_disks[component], needs.needs_disks) != needs.needs_disks;
       const bool is_new = installed.insert(component).second;
-      if (is_new || gets_disks) seconds += kInstallSecondsPerPod * static_cast<double>(pods);
-      if (needs.holds_data_back || (gets_disks && !is_new)) seconds += kRemovalSeconds;
+      if (is_new || changes_disks) seconds += kInstallSecondsPerPod * static_cast<double>(pods);
+      if (needs.holds_data_back || (changes_disks && !is_new)) seconds += kRemovalSeconds;
       if (needs.holds_data_back) installed.erase(component);
     }
   }

@@ -127,6 +127,11 @@ Result<void> SharedCluster::clear_for(const Request& request) {
   for (const std::string& component : request.stack.loses_power) {
     if (!now_->with_disks.contains(component)) renew({component}, "the next failure needs disks that can lose power");
   }
+  // Such disks are slower, so the runs of a failure with a fix and without it must have the same kind.
+  for (const std::string& component : now_->with_disks) {
+    if (request.components.contains(component) && !std::ranges::contains(request.stack.loses_power, component))
+      renew({component}, "the next failure needs plain disks");
+  }
   const auto undo = [&](const ValueChange& change) {
     for (const kubernetes::Edit& edit : change.step.edits) spaces.insert(edit.name_space);
     if (why.empty()) why = change.step.to + " is to be undone";
