@@ -37,7 +37,7 @@ jobs:
       shards: ${{ steps.plan.outputs.shards }}
     steps:
       - &checkout
-        uses: actions/checkout@v6
+        uses: actions/checkout@v7
       # OWNER stands for where chamber is published.
       - &chamber
         uses: OWNER/chamber/ci/action@v0.11.0
@@ -76,7 +76,7 @@ jobs:
           CHAMBER_RESULTS: ${{ secrets.results }}
         run: chamber matrix run "$MATRIX" --shard "$SHARD" --jobs 1 --out "$FOLDER" || test -s "$FOLDER/result.json"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ inputs.matrix }}-shard-${{ matrix.name }}
           path: results
@@ -91,7 +91,7 @@ jobs:
       - *checkout
       - *chamber
       # Merged, one artifact lies as several do.
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: chamber-${{ inputs.matrix }}-shard-*
           path: results
@@ -100,7 +100,7 @@ jobs:
       - if: always()
         run: cat results/merged/summary.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ inputs.matrix }}
           path: results
@@ -113,7 +113,7 @@ jobs:
     steps:
       - *checkout
       - *chamber
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: chamber-${{ inputs.matrix }}
           path: results
@@ -123,7 +123,7 @@ jobs:
       - if: always()
         run: cat results/gate/gate.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ inputs.matrix }}-gate
           path: results/gate

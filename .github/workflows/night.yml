@@ -15,8 +15,8 @@ jobs:
     outputs:
       parts: ${{ steps.parts.outputs.parts }}
     steps:
-      - uses: actions/checkout@v6
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: ci/compilers >>"$GITHUB_PATH"
@@ -38,10 +38,10 @@ jobs:
       matrix:
         parts: ${{ fromJSON(needs.plan.outputs.parts) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: ci/compilers >>"$GITHUB_PATH"
@@ -51,7 +51,7 @@ jobs:
         if: always()
         run: sudo tar -C /root/.cache/chamber -czf reports.tar.gz test-results
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ strategy.job-index }}
           path: reports.tar.gz

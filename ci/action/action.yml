@@ -1,5 +1,5 @@
 # In a workflow, on a runner with Debian 12 or Ubuntu 24.04:
-#   - uses: actions/checkout@v6
+#   - uses: actions/checkout@v7
 #   - uses: OWNER/chamber/ci/action@v0.11.0
 #   - run: chamber run ours/our-vault-fails-over
 name: chamber
@@ -48,7 +48,7 @@ runs:
           echo "CHAMBER_PROJECT=$GITHUB_WORKSPACE/.chamber" >>"$GITHUB_ENV"
         fi
     - id: cache
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ~/.cache/chamber
         key: ${{ steps.install.outputs.package }}-${{ inputs.matrix }}-${{ hashFiles('.chamber/**/*.yaml', '.chamber/**/*.yml') }}
@@ -60,7 +60,7 @@ runs:
       run: chamber servers get ${MATRIX:+--for "$MATRIX"}
     # A cache never changes: it is saved when the servers are in it.
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ~/.cache/chamber
         key: ${{ steps.cache.outputs.cache-primary-key }}

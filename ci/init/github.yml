@@ -30,7 +30,7 @@ jobs:
       shards: ${{ steps.plan.outputs.shards }}
     steps:
       - &checkout
-        uses: actions/checkout@v6
+        uses: actions/checkout@v7
       - &source
         id: source
         name: Fetch chamber
@@ -56,13 +56,13 @@ jobs:
           echo "build=$ID$VERSION_ID-$(uname -m)-$commit" >>"$GITHUB_OUTPUT"
       - &build-cache
         id: cached
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with: &build
           path: ${{ runner.temp }}/chamber
           key: chamber-build-${{ steps.source.outputs.build }}
+      # For the compilers, and for servers that the cache lacks, such as another version of PostgreSQL.
       - &micromamba
-        if: steps.cached.outputs.cache-hit != 'true'
-        uses: mamba-org/setup-micromamba@v2  # for the compilers
+        uses: mamba-org/setup-micromamba@v3
       - &install
         id: install
         name: Install chamber
@@ -80,10 +80,10 @@ jobs:
           fi
       # At once, so that a download that fails does not lose the build.
       - if: steps.cached.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with: *build
       - &servers-cache
-        uses: actions/cache@v5
+        uses: actions/cache@v6
         with:
           path: ~/.cache/chamber
           key: chamber-servers-${{ steps.source.outputs.build }}-${{ env.MATRIX }}-${{ hashFiles('.chamber/**/*.y*ml') }}
@@ -130,7 +130,7 @@ jobs:
           CHAMBER_RESULTS: ${{ secrets.CHAMBER_RESULTS }}
         run: chamber matrix run "$MATRIX" --shard "$SHARD" --jobs 1 --out "$FOLDER" || test -s "$FOLDER/result.json"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ env.MATRIX }}-shard-${{ matrix.name }}
           path: results
@@ -148,7 +148,7 @@ jobs:
       - *build-cache
       - *micromamba
       - *install
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: chamber-${{ env.MATRIX }}-shard-*
           path: results
@@ -157,7 +157,7 @@ jobs:
       - if: always()
         run: cat results/merged/summary.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ env.MATRIX }}
           path: results
@@ -174,7 +174,7 @@ jobs:
       - *build-cache
       - *micromamba
       - *install
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: chamber-${{ env.MATRIX }}
           path: results
@@ -184,7 +184,7 @@ jobs:
       - if: always()
         run: cat results/gate/gate.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-${{ env.MATRIX }}-gate
           path: results/gate
@@ -210,7 +210,7 @@ jobs:
       - if: always()
         run: cat results/chaos/summary.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: chamber-chaos
           path: results

@@ -42,5 +42,24 @@ TEST(GithubWorkflow, GivesTheResultsStoreOnlyToTheStepsThatUseIt) {
                                              StartsWith("chamber chaos")));
 }
 
+TEST(GithubWorkflow, HasMicromambaForTheServersAlsoWhenTheBuildIsCached) {
+  document::Mistakes mistakes;
+  const document::Node workflow = document::parse(workflow_with({{"commit", "a"}}), "github.yml", mistakes).value();
+  int downloads = 0;
+  for (const document::Entry& job : workflow.find("jobs")->entries) {
+    bool has_micromamba = false;
+    for (const document::Node& step : job.value.find("steps")->items) {
+      const auto has = [&](const char* key, const char* text) {
+        return step.find(key) != nullptr && step.find(key)->text.contains(text);
+      };
+      if (has("uses", "setup-micromamba")) has_micromamba = step.find("if") == nullptr;
+      if (!has("run", "chamber servers get")) continue;
+      ++downloads;
+      EXPECT_TRUE(has_micromamba) << job.key;
+    }
+  }
+  EXPECT_EQ(downloads, 3);
+}
+
 }  // namespace
 }  // namespace chamber
