@@ -65,7 +65,7 @@ TEST_F(TimeoutsTest, DownGivesUpAfterTheStopTimeout) {
 TEST_F(TimeoutsTest, ARunGivesUpItsTeardownAfterTheStopTimeout) {
   if (geteuid() != 0) CHAMBER_LACKS("only root may enter the PID namespace of a cell");
   const Process run = start({"run", scenario_with("{stop: 2s}")});
-  wait_for_words(run, "up in");
+  wait_for_words(run, "The servers came up in ");
   const Fd cell(open(fmt::format("/proc/{}/ns/pid", init_of_cell()).c_str(), O_RDONLY | O_CLOEXEC));
   ASSERT_TRUE(cell.valid());
   const pid_t parent = fork();

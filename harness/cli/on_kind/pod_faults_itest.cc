@@ -75,7 +75,7 @@ TEST_F(PodFaults, DisksOfATeamsClaimsFillUpStallAndLosePower) {
   const Ended run = chamber({"run", scenario(faults, "40s"), "--on", platform()});
   if (starved(run)) CHAMBER_LACKS(run.out);
   EXPECT_EQ(run.code, 0) << run.err << run.out;
-  for (const char* proof : {"found no room (ENOSPC)", "calls wait", "were not synced, nothing answers"})
+  for (const char* proof : {"found no room (ENOSPC)", "calls wait", "were not synced, and nothing answers"})
     EXPECT_THAT(run.err, HasSubstr(proof));
   EXPECT_TRUE(nothing_more_than(before_));
 }
