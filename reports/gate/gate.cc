@@ -79,13 +79,13 @@ bool waives(const Waiver& waiver, const CaseResult& test) {
 }
 
 std::string words_of(const Waiver& waiver) {
-  return fmt::format("{} is waived{} until {}: {} ({})", *waiver.rule,
+  return fmt::format("{} is waived{} through {}: {} ({})", *waiver.rule,
                      waiver.cases.empty() ? "" : fmt::format(" for {}", fmt::join(waiver.cases, ", ")),
                      to_string(*waiver.until), waiver.reason, waiver.owner);
 }
 
 // Empty if there is no case to name.
-std::string waiver_for(const std::string& rule, const std::set<std::string>& ids) {
+std::string waiver_for(const std::string& rule, const std::set<std::string>& ids, bool is_whole = false) {
   constexpr std::size_t kMostCells = 10;
   if (ids.empty()) return "";
   const auto quoted = [](const std::string& text) {
@@ -95,8 +95,8 @@ std::string waiver_for(const std::string& rule, const std::set<std::string>& ids
   std::ranges::transform(ids, std::back_inserter(cells), quoted);
   if (cells.size() > kMostCells) cells = {"PATTERN"};
   const bool is_plain = rule.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == std::string::npos;
-  return fmt::format("{{rule: {}, cells: [{}], owner: NAME, reason: WHY, until: YYYY-MM-DD}}",
-                     is_plain ? rule : quoted(rule), fmt::join(cells, ", "));
+  return fmt::format("{{rule: {}, {}owner: NAME, reason: WHY, until: YYYY-MM-DD}}", is_plain ? rule : quoted(rule),
+                     is_whole ? "" : fmt::format("cells: [{}], ", fmt::join(cells, ", ")));
 }
 
 std::set<std::string> ids_in(const gate::RuleFinding& finding) {
@@ -207,8 +207,10 @@ class Judge {
     };
     waive(in_force(result.rule, true), holds_for, cases, finding, result);
     std::set<std::string> ids = ids_in(finding);
+    // A waiver that names these is of no use if the other cases cannot meet the rule, as when there are none.
+    std::erase_if(cases, [&](const CaseResult* test) { return ids.contains(test->id); });
     if (follows_safety) std::erase_if(ids, [&](const std::string& id) { return unsafe_.contains(id); });
-    if (result.verdict == RuleVerdict::kFail) result.accept = waiver_for(result.rule, ids);
+    if (result.verdict == RuleVerdict::kFail) result.accept = waiver_for(result.rule, ids, !holds_for(cases));
     return result;
   }
 
@@ -322,7 +324,7 @@ class Judge {
       } else if (uses_[i] == Use::kWaives) {
         notes.push_back("WAIVED: " + words_of(waiver));
       } else if (uses_[i] == Use::kNotEnough) {
-        notes.push_back(whose + " is not enough: the rule also fails without its cases.");
+        notes.push_back(whose + " is not enough: the other cases do not meet the rule, or there are none.");
       } else if (missing.empty()) {
         notes.push_back(whose + " is no longer needed: none of its cases fails the rule.");
       }

@@ -103,8 +103,9 @@ TEST_F(GateFailures, AStoredPassWithLostWritesIsANoUnlessLostSinceAcceptedThem) 
 TEST_F(GateFailures, EveryHeadlineNamesAStandIn) {
   EXPECT_THAT(render_gate_text(gate(kAge)), testing::StartsWith("PASSED: Rules met: 1 of 1.\n"));
   facts().stand_ins = {"identity"};
-  EXPECT_THAT(render_gate_text(gate(kAge)),
-              testing::StartsWith("PASSED: Rules met: 1 of 1. A stand-in replaced the real server of identity.\n"));
+  EXPECT_THAT(
+      render_gate_text(gate(kAge)),
+      testing::StartsWith("PASSED: Rules met: 1 of 1. A stand-in or a deliberately broken server played identity.\n"));
   EXPECT_EQ(cases_text(matrix_), "6 of 6 cases passed (with a stand-in for identity)");
   for (const std::string& text : {render_gate_markdown(gate(kAge)), render_matrix_markdown(matrix_)})
     EXPECT_THAT(text.substr(0, text.find('\n')), testing::HasSubstr("stand-in for identity"));

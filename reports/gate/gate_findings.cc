@@ -297,10 +297,11 @@ RuleFinding outages(const GateRule& rule, const Cases& cases, const Surroundings
     }
   }
   finding.holds = measured > 0 && finding.offenders.empty();
-  finding.evidence =
-      measured == 0 ? "no outage was measured against a budget"
-                    : fmt::format("{} of {} within budget", count_text(measured - known - finding.offenders.size()),
-                                  plural(measured, "outage"));
+  // With `at_most`, one outage can have two limits.
+  finding.evidence = measured == 0
+                         ? "no outage was measured against a budget"
+                         : fmt::format("{} of {} met", count_text(measured - known - finding.offenders.size()),
+                                       plural(measured, "limit"));
   if (known > 0) finding.evidence += fmt::format("; {} over budget with a known defect", count_text(known));
   return finding;
 }

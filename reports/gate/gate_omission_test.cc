@@ -257,7 +257,7 @@ TEST_F(GateOmissions, AKnownDefectNeedsAWaiverThatNamesIt) {
   EXPECT_THAT(rule(refused, "known_defects").offenders,
               ElementsAre(HasSubstr("known defect: Vault has no active node")));
   EXPECT_THAT(rule(refused, "required_cells").evidence, HasSubstr("23 of 24 required cases passed; 1 known defect"));
-  EXPECT_EQ(rule(refused, "outages").evidence, "23 of 24 outages within budget; 1 over budget with a known defect");
+  EXPECT_EQ(rule(refused, "outages").evidence, "23 of 24 limits met; 1 over budget with a known defect");
 
   const GateResult waived = shipped_gate({result}, waiver("*.scenario-1", "2026-11-21"));
   EXPECT_TRUE(waived.pass) << render_gate_text(waived);

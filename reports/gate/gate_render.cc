@@ -67,7 +67,7 @@ void add_gate_verdict(Document& document, const GateResult& result) {
   if (count(RuleVerdict::kFail) > 0) text += fmt::format(" Not met: {}.", count(RuleVerdict::kFail));
   if (count(RuleVerdict::kWaived) > 0) text += fmt::format(" Waived: {}.", count(RuleVerdict::kWaived));
   if (!result.stand_ins.empty())
-    text += fmt::format(" A stand-in replaced the real server of {}.", fmt::join(result.stand_ins, ", "));
+    text += fmt::format(" A stand-in or a deliberately broken server played {}.", fmt::join(result.stand_ins, ", "));
   document.verdict(result.pass ? Judgement::kPass : Judgement::kFail, result.pass ? "Passed" : "Failed", text,
                    "gate " + result.gate + stand_in_suffix(result.stand_ins));
 }

@@ -100,16 +100,16 @@ void add_figures(Kinds& kinds) {
 
 void add_outages(Kinds& kinds) {
   const std::string doc =
-      "Each outage that a scenario gives a budget was within it, also in a failed attempt that was retried. A lower "
-      "bound meets no limit.";
+      "Every outage must meet its scenario's limit, even in a failed attempt that was retried. A lower bound meets no "
+      "limit.";
   Object<GateRule> object = with_workload(rule_object("outages", doc));
   object.optional("at_most", &GateRule::limit, document::duration({Duration::zero(), std::chrono::hours(24 * 365)}),
                   "The RTO: a limit for every outage, also for those without a budget, such as an assessment's.");
   add(
       kinds, "outages", doc, object,
       [](const GateRule& rule) {
-        return fmt::format("Every outage {} was within its budget{}", which(rule, "after a fault"),
-                           rule.limit ? ", and at most " + seconds_of(*rule.limit) : "");
+        return fmt::format("Every outage {} must meet its scenario's limit{}", which(rule, "after a fault"),
+                           rule.limit ? ", and last at most " + seconds_of(*rule.limit) : "");
       },
       outages);
 }
@@ -117,7 +117,7 @@ void add_outages(Kinds& kinds) {
 void add_rpo(Kinds& kinds) {
   const std::string doc =
       "Data loss (RPO): the longest stretch of acknowledged writes that a workload lost, or that a restore took back. "
-      "A loss fails the rule if no read showed its length, or if it is as long as the lag that the test injected.";
+      "The rule also fails if chamber cannot tell how much was lost, or has only a lower bound.";
   Object<GateRule> object = with_workload(rule_object("rpo", doc));
   object.required("at_most", &GateRule::limit, document::duration({Duration::zero(), std::chrono::hours(24 * 365)}),
                   "Such as 5s; 0s allows no loss.");

@@ -286,6 +286,19 @@ TEST(ReleaseGate, AWaiverWithoutCasesIsForTheWholeRule) {
   EXPECT_THAT(render_gate_text(verdict), HasSubstr("WAIVED: chaos"));
 }
 
+TEST(ReleaseGate, ThePrintedWaiverWorksAlsoForTheOnlyCase) {
+  MatrixResult result = test_matrix();
+  result.cases[0].status = result.cases[0].attempts[0].status = Status::kInconclusive;
+  for (const std::string& cells : {result.cases[0].id, std::string("*")}) {
+    const std::string rules = "name: g\nabout: a test\nrules: [{rule: required_cells, cells: '" + cells + "'}]\n";
+    std::string waiver = judged(read_gate(rules, "g.yaml").value(), {result}).rules.at(0).accept;
+    EXPECT_EQ(waiver.contains("cells: "), cells == "*") << waiver;
+    waiver.replace(waiver.find("YYYY"), std::string_view("YYYY-MM-DD").size(), kToday);
+    const auto waived = read_gate(fmt::format("{}waivers: [{}]\n", rules, waiver), "g.yaml");
+    EXPECT_TRUE(judged(waived.value(), {result}).pass) << waiver;
+  }
+}
+
 TEST(ReleaseGate, MistakesHaveTheirPlace) {
   const auto mistake = [](const std::string& text) {
     const auto gate = read_gate(text, "g.yaml");
