@@ -154,6 +154,7 @@ jobs:
           path: results
           merge-multiple: true
       - run: chamber matrix merge results/shard-* --out results/merged
+        continue-on-error: ${{ github.ref_type == 'tag' }}  # there the gate decides, with its waivers
       - if: always()
         run: cat results/merged/summary.md >>"$GITHUB_STEP_SUMMARY"
       - if: always()
