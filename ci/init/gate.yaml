@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../harness/schemas/gate.json
-# What a release is held to: chamber gate FOLDER… The matrix `release` by itself can meet every line.
+# What a release is held to: chamber gate FOLDER…
+# The matrix `release` measures every rule below. If you cut it down, remove the rules that it no longer measures, or they fail.
 name: release
 about: A version of our platform is released only when every rule holds.
 rules:

@@ -78,7 +78,7 @@ jobs:
           if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then
             sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
           fi
-      # At once, so that a download that fails does not lose the build.
+      # Save the build now, so that it stays cached even if a server's download fails below.
       - if: steps.cached.outputs.cache-hit != 'true'
         uses: actions/cache/save@v6
         with: *build

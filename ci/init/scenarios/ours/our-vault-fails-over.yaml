@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../../../harness/schemas/scenario.json
-# Begins as chamber's own, which `chamber describe failover/vault-leader-killed` prints, and says only what differs here.
+# This file extends a built-in scenario and lists only the differences. It inherits PostgreSQL, ZITADEL and MinIO too.
+# `chamber describe failover/vault-leader-killed` prints the built-in one.
 about: Killing the leader of our Vault loses no acknowledged secret.
 extends: failover/vault-leader-killed
 stack: {vault: {nodes: 3}, versions: current}
