@@ -102,7 +102,7 @@ TEST(Table, AVerdictAloneHasAllItsEvidence) {
 }
 
 TEST(Table, CountsTheFindingsThatTheCheckLeftOutToo) {
-  for (const std::vector<std::string>& details : {std::vector<std::string>{}, {"last good read", "first denial"}}) {
+  for (const std::vector<std::string>& details : {std::vector<std::string>{}, {"last good read", "first missed by"}}) {
     CheckResult result = test_violation();
     result.evidence.clear();
     for (int i = 0; i < 48; ++i) add_finding(result, "lost: a write", details);
@@ -110,6 +110,14 @@ TEST(Table, CountsTheFindingsThatTheCheckLeftOutToo) {
     EXPECT_EQ(occurrences(lines, "lost: a write"), details.empty() ? 6 : 2);
     EXPECT_THAT(lines, HasSubstr(details.empty() ? "and 42 more" : "and 46 more"));
   }
+}
+
+TEST(Table, ARemarkAfterTheTotalIsNoFinding) {
+  CheckResult result = test_violation();
+  result.evidence.clear();
+  for (int i = 0; i < 21; ++i) add_finding(result, "lost: a write", {"last good read", "first missed by"});
+  result.evidence.emplace_back("the data loss (RPO) was 1.91s");
+  EXPECT_EQ(shortened_evidence(result.evidence, 2).back(), "and 20 more");
 }
 
 TEST(Html, VerdictComesFirstThenChecksThenCharts) {
