@@ -80,11 +80,12 @@ Result<void> keep_only(Plan& plan, const std::map<std::string, std::vector<std::
                       : document::did_you_mean(patterns.front(), std::ranges::to<std::vector<std::string>>(others)));
     }
     if (before == plan.cases.size()) continue;
-    plan.left_out.push_back({.because = fmt::format("not asked for: {} {}", name, fmt::join(patterns, ", ")),
-                             .count = before - plan.cases.size(),
-                             .examples = {},
-                             .required = std::move(required),
-                             .is_narrowing = true});
+    plan.left_out.push_back(
+        {.because = fmt::format("not asked for: the {} does not match --only {}", name, fmt::join(patterns, ", ")),
+         .count = before - plan.cases.size(),
+         .examples = {},
+         .required = std::move(required),
+         .is_narrowing = true});
     plan.pairs = {};
   }
   return {};

@@ -52,11 +52,16 @@ std::string plan_table(const Plan& plan) {
     out += fmt::format("\n{} run{}, about {} one after the other\n", plan.cases.size(), plural, time_text(all_s));
     return out + omissions_text(plan);
   }
-  out += fmt::format(
-      "\n{} case{} of {} combination{}, about {} one after the other; {} of {} possible pairs of values "
-      "are covered ({} pairs in all)\n",
-      plan.cases.size(), plural, plan.combinations, plan.combinations == 1 ? "" : "s", time_text(all_s),
-      plan.pairs.covered, plan.pairs.possible, plan.pairs.all);
+  out += fmt::format("\n{} case{}, about {} one after the other\n", plan.cases.size(), plural, time_text(all_s));
+  if (!plan.left_out.empty()) {
+    out += fmt::format("The plan does not run every combination of the axes, which have {}.", plan.combinations);
+    // After --only the pairs are not counted.
+    if (plan.pairs.possible > 0) {
+      out += fmt::format(" Its cases cover {} of the {} possible pairs of values from two axes.", plan.pairs.covered,
+                         plan.pairs.possible);
+    }
+    out += '\n';
+  }
   return out + omissions_text(plan);
 }
 

@@ -189,9 +189,10 @@ std::vector<std::string> sentences(const DowntimeSummary& summary) {
       std::ranges::replace(part.phase, '_', ' ');
       parts.push_back(fmt::format("{} {}", part.phase, seconds_text(part.seconds)));
     }
-    if (!parts.empty())
-      lines.push_back(fmt::format("{} of {}: {}.", variant.runs.size() > 1 ? "Median parts" : "Parts",
-                                  variant_name(variant), fmt::join(parts, ", ")));
+    if (parts.empty()) continue;
+    lines.push_back(fmt::format("The downtime{}{} consisted of {}{}.", variant.label.empty() ? "" : " of ",
+                                variant.label, fmt::join(parts, ", "),
+                                variant.runs.size() > 1 ? " (the median of each part)" : ""));
   }
   for (const VariantSummary& variant : summary.variants) {
     if (!variant.comparison) continue;

@@ -108,7 +108,7 @@ std::string cases_text(const MatrixResult& result) {
   std::string text = fmt::format("{} of {} passed", count_text(passed), plural(result.cases.size(), "case"));
   const auto measured =
       std::ranges::count_if(result.cases, [](const CaseResult& test) { return is_only_measured(test); });
-  if (measured > 0) text += fmt::format(" ({} {})", measured, kMeasuredReason);
+  if (measured > 0) text += fmt::format(" ({} measured only: no limit was set for an outage that occurred)", measured);
   const auto add = [&](Status status, const char* words) {
     if (const std::uint64_t count = result.count(status); count > 0)
       text += fmt::format(", {} {}", count_text(count), words);

@@ -1,6 +1,7 @@
 // `chamber assess`: the standard failures as a matrix, and a further small matrix for each fix that it tries.
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "harness/cell/substrates.h"
@@ -24,6 +25,37 @@
 namespace chamber {
 namespace {
 
+// For --plan-only. A failure has the name that --only takes.
+std::string planned_failures_text(matrix::Plan plan, const language::Catalogue& catalogue) {
+  const auto name_of = [](const matrix::Case& test) -> std::string {
+    const std::string& scenario = test.values.back();
+    return scenario.substr(scenario.find('/') + 1);
+  };
+  std::size_t widest = 1;
+  for (const matrix::Case& test : plan.cases) widest = std::max(widest, name_of(test).size());
+  std::string text = "\n";
+  double all_s = 0;
+  for (const matrix::Case& test : plan.cases) {
+    const std::string name = name_of(test);
+    const auto entry = std::ranges::find(catalogue.entries(), name, &language::CatalogueEntry::name);
+    std::string about = entry == catalogue.entries().end() ? std::string() : entry->about();
+    if (test.cannot) {
+      about += fmt::format(" (not run: {})", *test.cannot);
+    } else {
+      all_s += test.estimate.seconds;
+    }
+    text +=
+        fmt::format("{:{}}  {:>7}  {}\n", name, widest, seconds_text(test.estimate.seconds), escape_terminal(about));
+  }
+  text += fmt::format("\nThat takes about {} if the failures run one after the other.\n", seconds_text(all_s));
+  matrix::MatrixResult omissions{.matrix = "", .about = "", .digest = "", .cases = {}};
+  omissions.left_out.swap(plan.left_out);
+  const std::vector<std::string> not_tested = not_tested_in(omissions, catalogue);
+  if (!not_tested.empty()) text += "Not tested:\n";
+  for (const std::string& line : not_tested) text += fmt::format("  {}\n", escape_terminal(line));
+  return text + matrix::omissions_text(plan);  // only the overridden settings are left for it
+}
+
 class Assessor {
  public:
   Assessor(MatrixOptions options, const language::Catalogue& catalogue)
@@ -36,7 +68,8 @@ class Assessor {
     matrix::Plan plan = CHAMBER_TRY(plan_for_machine());
     if (request_.on == kLocal) matrix::hasten_first_finding(plan);
     if (options_.plan_only) {
-      fmt::print("{}", options_.common.json ? matrix::to_json(plan).dump(2) + "\n" : matrix::plan_table(plan));
+      fmt::print("{}",
+                 options_.common.json ? matrix::to_json(plan).dump(2) + "\n" : planned_failures_text(plan, catalogue_));
       if (const std::string why = CHAMBER_TRY(matrix::why_no_alert_is_tested(request_));
           !why.empty() && !options_.common.json)
         fmt::print("No alert will be tested, because {}.\n", escape_terminal(why));

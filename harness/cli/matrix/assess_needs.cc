@@ -80,8 +80,9 @@ Result<void> prepare_machine(matrix::Plan& plan, const language::Catalogue& cata
   if (!options.common.json && !nodes.empty()) {
     std::vector<std::string> counts;
     for (const auto& [server, count] : nodes) counts.push_back(fmt::format("{} × {}", count, server));
-    fmt::print(stderr, "{} will run, in fresh copies of the servers that it needs: {}.\n",
-               plan.cases.size() == 1 ? "One failure" : "Each of " + plural(plan.cases.size(), "failure"),
+    fmt::print(stderr, "{} will run. {}: {}.\n", plural(plan.cases.size(), "failure"),
+               plan.cases.size() == 1 ? "It gets fresh copies of these servers"
+                                      : "Each gets fresh copies of the servers that it needs, out of these",
                escape_terminal(fmt::format("{}", fmt::join(counts, ", "))));
   }
   if (missing.empty() || options.plan_only) return {};

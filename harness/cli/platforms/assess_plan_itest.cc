@@ -47,7 +47,7 @@ TEST_F(AssessPlan, SaysWhyNoAlertIsTested) {
 
 TEST_F(AssessPlan, LosesAStandbyWithoutSynchronousReplicationToo) {
   put_database("", "");
-  EXPECT_THAT(planned(platform()), HasSubstr("complete.postgres-standby-lost"));
+  EXPECT_THAT(planned(platform()), HasSubstr("\npostgres-standby-lost "));
 }
 
 TEST_F(AssessPlan, GivesTheReasonForAFailureThatOnlyPatroniAllows) {

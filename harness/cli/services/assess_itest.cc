@@ -86,8 +86,10 @@ TEST_F(AssessTest, EachFailureOfPostgresFitsBehindAPgBouncer) {
   add_environment("files: {pgbouncer: pgbouncer.ini}");
   const Ended ended = chamber({"assess", "--plan-only"});
   EXPECT_EQ(ended.code, 0) << ended.err;
-  EXPECT_THAT(ended.out, HasSubstr("postgres-many-clients"));
-  EXPECT_FALSE((ended.out + ended.err).contains("does not fit")) << ended.out;
+  EXPECT_THAT(ended.out, HasSubstr("\npostgres-many-clients "));
+  const Ended as_json = chamber({"assess", "--plan-only", "--json"});
+  EXPECT_EQ(as_json.code, 0) << as_json.err;
+  EXPECT_FALSE((as_json.out + as_json.err).contains("does not fit")) << as_json.out;
 }
 
 // Without `option httpchk`, HAProxy sends a part of the connections to standbys, before the fault and after it.
