@@ -182,7 +182,9 @@ class Excuses {
     // An undecided second evaluation speaks for the cause only if that took up the time or the operations to judge.
     const bool lacks_evidence = calm.judgement == Judgement::kInconclusive && calm.undecided != Undecided::kTooShort &&
                                 calm.operations >= result.operations;
-    const char* const outcome = fails ? " it fails too" : lacks_evidence ? " it cannot be evaluated" : "";
+    const char* const outcome = fails            ? " it fails too"
+                                : lacks_evidence ? " the check cannot be evaluated, so that does not excuse the failure"
+                                                 : "";
     result.evidence.push_back(fmt::format("{}{}: {}", without, outcome, calm.summary));
     if (fails || lacks_evidence) return false;
     result.judgement = Judgement::kInconclusive;

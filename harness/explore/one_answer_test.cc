@@ -129,7 +129,7 @@ TEST(OneAnswer, EveryReaderOfARunAgreesAboutItsData) {
   using enum LossState;
   using enum Judgement;
   constexpr const char* kLostThree = "Of the 88 acknowledged writes of shop.orders, the lost";
-  constexpr const char* kUnconfirmed = "No enforced check confirmed";
+  constexpr const char* kUnconfirmed = "This run does not show whether";
   const std::vector<AnswerRow> rows = {
       {"intact", 0, true, kEnforced, kNone, kPass, "No data was lost", "none", "0", 0},
       {"intact, not enforced", 0, true, kNotEnforced, kNone, kPass, "No data was lost", "none", "0", 0},

@@ -199,8 +199,8 @@ Result<CheckResult> no_secret_leaked(const ArtifactRequest& request) {
     of_pods = fmt::format("{} kinds of objects and events, ", records.size());
   }
   result.summary = fmt::format(
-      "{} secrets looked for in {} files, {} logs inside nodes, {}and {} times in every command line and environment: "
-      "{} places",
+      "chamber looked for {} secrets in {} files, {} logs inside nodes, {}and {} samples of the processes' command "
+      "lines and environments, and found {} leaks; the samples can miss a short-lived process",
       secrets().all().size(), files.searched_files, logs, of_pods, request.outcome.secret_looks,
       result.evidence.size());
   // Every cell has secrets, be it only the keys of its certificates: who knows none looked for nothing.

@@ -32,7 +32,7 @@ std::string first_sentences(const std::vector<std::string>& sentences) {
   std::string text;
   for (std::size_t i = 0; i < std::min(sentences.size(), kMostSentences); ++i) add_sentence(text, sentences[i]);
   if (sentences.size() > kMostSentences)
-    text += fmt::format(" The checks below have {} more.", sentences.size() - kMostSentences);
+    text += fmt::format(" The checks below show {}.", plural(sentences.size() - kMostSentences, "more problem"));
   return text;
 }
 
@@ -78,7 +78,7 @@ std::string data_sentences(const Report& report, const std::string& headline) {
   add_sentence(text, intact_data_sentences(report));
   if (!text.empty() || std::ranges::any_of(symptoms_of(verdict), &Symptom::is_of_data)) return text;
   return std::ranges::any_of(verdict.results, [](const CheckResult& check) { return check.kind().is_of_data(); })
-             ? "No enforced check confirmed that the data is intact."
+             ? "This run does not show whether the data is intact: no check that counts for the verdict confirmed it."
              : "This run did not check for lost or stale data.";
 }
 

@@ -118,7 +118,7 @@ std::string measured_loss_sentences(const DataLoss& loss) {
   if (loss.losses.empty()) return "";
   std::string text = fmt::format("{} lost {}.", loss.subject, losses_text(loss.losses));
   if (std::ranges::any_of(loss.losses, &Loss::at_least))
-    text += " That is a lower bound, because it is all the lag that chamber injected.";
+    text += " That is a lower bound: chamber held replication back for that long, and a longer lag would lose more.";
   const Violation* const lost = loss.checks.front()->violation(ViolationClass::kLost);
   if (lost == nullptr || std::ranges::any_of(loss.losses, &Loss::is_restore)) return text;
   std::uint64_t measured = 0;

@@ -121,7 +121,8 @@ std::string outage_sentence(const WorkloadTimeline& workload, const OutageSpan& 
   text += fmt::format("from {:.1f} s to {:.1f} s", longest.start_s, longest.end_s);
   text += workload.was_only_slow() ? " (requests were answered late, and none failed in that time)"
                                    : extent_of_outage(longest);
-  if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty()) text += ": " + parts;
+  if (const std::string parts = parts_text(longest.parts); with_parts && !parts.empty())
+    text += "; that time was spent on: " + parts;
   if (!because.empty() && !told.contains(because)) text += ". That is a lower bound, because " + because;
   return text + (workload.outages.back().recovered ? "." : ". It had not recovered when the load ended.");
 }

@@ -30,7 +30,7 @@ void add_findings(Document& document, const Assessment& all, bool is_brief) {
   }
   if (is_brief && outages > kMostOutages)
     document.text(fmt::format("The report has {}.", plural(outages - kMostOutages, "shorter outage")));
-  document.heading("warnings", "Warnings, which no failure measured");
+  document.heading("warnings", "Warnings from reading your files");
   for (const std::string& warning : distinct_warnings(all.outcomes)) document.text({{warning, Phrase::kProse}});
 }
 

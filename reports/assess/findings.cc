@@ -96,11 +96,13 @@ class RunAssessor {
       AssessFinding& found = add(FindingKind::kData, static_cast<double>(count),
                                  fmt::format("{}{} {} lost.", outcome_.loss_is_lower_bound ? "At least " : "In all, ",
                                              plural(count, "acknowledged write"), count == 1 ? "was" : "were"));
-      if (const auto bound = std::ranges::find_if(measured.losses, &Loss::at_least); bound != measured.losses.end())
-        found.text += fmt::format(" They span the {} of lag that chamber injected.", seconds_text(bound->length_s));
+      if (const auto bound = std::ranges::find_if(measured.losses, &Loss::at_least); bound != measured.losses.end()) {
+        found.text += fmt::format(" chamber held replication back for {}, and a longer lag would lose more.",
+                                  seconds_text(bound->length_s));
+      }
       found.is_loss = true;
       found.is_accepted = matrix::unaccepted_losses(attempt_.facts).empty();
-      if (found.is_accepted) found.text += " Your `rpo` covers that.";
+      if (found.is_accepted) found.text += " Your `rpo` covers the measured loss.";
       const LossAdvice advice = loss_advice(report_, loss);
       if (advice.overrides.empty()) {
         found.cause.because = advice.evidence;

@@ -207,8 +207,9 @@ class TroubleFinder {
       sum = {sum.first + counts.first, sum.second + counts.second};
     }
     if (nodes.empty() || !trouble.is_most()) return "";
-    return fmt::format("; {} served {} of {}", spoken_list(std::ranges::to<std::vector>(names_of(nodes))),
-                       count_text(sum.first), count_text(sum.second));
+    return fmt::format("; in that time {} served {} of the {} sent there",
+                       spoken_list(std::ranges::to<std::vector>(names_of(nodes))), count_text(sum.first),
+                       count_text(sum.second));
   }
 
   const History& history_;

@@ -46,10 +46,9 @@ TEST(FailedRequests, NameTheOneNodeThatRefused) {
       refuse_request(history, one);
   });
   ASSERT_EQ(report.requests.size(), 1U);
-  EXPECT_EQ(
-      report.requests[0].text,
-      "objectstore-1 refused 10 of 10 writes (\"status 503\") from 8.1 s to 15.3 s; objectstore-0, objectstore-2 and "
-      "objectstore-3 served 27 of 27.");
+  EXPECT_EQ(report.requests[0].text,
+            "objectstore-1 refused 10 of 10 writes (\"status 503\") from 8.1 s to 15.3 s; in that time objectstore-0, "
+            "objectstore-2 and objectstore-3 served 27 of the 27 sent there.");
 }
 
 TEST(FailedRequests, JoinNodesThatFailAlikeAndKeepDistantTimesApart) {

@@ -237,7 +237,8 @@ Result<std::vector<Mutator>> service_mutators(const HealthyRun& run, const LoadE
     if (!outlasts_steps) return mutator;
     return not_applied(
         mutator.name, name,
-        fmt::format("the limits call for an outage of {}, and the simulated steps end sooner", human(length)));
+        fmt::format("it needs an outage of {}, but the simulated run ends sooner, because its steps take no time",
+                    human(length)));
   };
   std::vector<Mutator> mutators;
   for (const auto& [kind, of_kind] : by_kind(operations)) {

@@ -103,9 +103,9 @@ void explain(const History& history, const ModelParts& parts, const Partition& p
   const std::string key = history.key_text(partition.key);
   const bool transactions = partition.operations.front()->function == Function::kTxn;
   const std::string where = transactions && partition.key == 0 ? "" : fmt::format(" on key {}", key);
-  result.summary = fmt::format("no order of the {}{} explains what {} clients saw up to {}",
-                               transactions ? "transactions" : "operations", where, transactions ? "their" : "its",
-                               history.when(example.until));
+  result.summary = fmt::format(
+      "the {}{} are not linearizable: by {} into the run, clients had answers that no order of them explains",
+      transactions ? "transactions" : "operations", where, history.when(example.until));
   result.evidence.push_back(fmt::format("{} operations conflict, of the {}{}{}:", example.operations.size(),
                                         partition.operations.size(), where,
                                         example.smallest ? "" : " (this set may not be minimal)"));
@@ -191,8 +191,9 @@ void account_for_writes(const History& history, const std::string& workload, Che
   std::erase_if(unread, [](const auto& entry) { return !entry.second.lacks_final_read(); });
   if (unread.empty()) return;
   result.judgement = Judgement::kInconclusive;
-  result.summary += fmt::format("; the last writes are not verified: no final read of {} keys, the first {}",
-                                unread.size(), history.key_text(unread.begin()->first));
+  result.summary +=
+      fmt::format("; the last writes are not verified: {} of the keys had no final read, starting with key {}",
+                  unread.size(), history.key_text(unread.begin()->first));
 }
 
 }  // namespace

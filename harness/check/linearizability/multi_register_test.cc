@@ -87,7 +87,7 @@ TEST(MultiRegister, JudgesWhereAValueOfATransactionIsWrittenTwice) {
   skewed.add({read(1, {1}), write(2, 2)}, 2, 9).add({read(2, {1}), write(1, 2)}, 2, 9);
   const CheckResult result = check_rw_register(skewed.history(), {});
   EXPECT_EQ(result.judgement, Judgement::kFail);
-  EXPECT_THAT(result.summary, HasSubstr("no order of the transactions explains what their clients saw"));
+  EXPECT_THAT(result.summary, HasSubstr("the transactions are not linearizable: by "));
   const CheckResult unsure = check_rw_register(skewed.history(), {.level = Isolation::kRepeatableRead});
   EXPECT_EQ(unsure.judgement, Judgement::kInconclusive) << "snapshots may show this";
   EXPECT_THAT(unsure.summary, HasSubstr("twice"));

@@ -75,7 +75,7 @@ TEST(Starvation, ASecondEvaluationWithoutEvidenceExcusesNothing) {
   const Verdict verdict = judge_starved(builder, {kept});
   EXPECT_EQ(verdict.overall, Judgement::kFail);
   EXPECT_THAT(result(verdict, kept.name).evidence,
-              testing::Contains(HasSubstr("cannot be evaluated: no node was seen")));
+              testing::Contains(HasSubstr("does not excuse the failure: no node was seen")));
 }
 
 TEST(Starvation, AMachineWithTimeExcusesNothing) {

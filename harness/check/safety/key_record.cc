@@ -82,7 +82,7 @@ std::vector<QuotedOperation> when_vanished(const History& history, const KeyReco
   }
   std::vector<QuotedOperation> story = {{"lost: ", &write}};
   if (good != nullptr) story.push_back({"last good read: ", good});
-  story.push_back({"first denial: ", denial});
+  story.push_back({"first missed by: ", denial});
   return story;
 }
 

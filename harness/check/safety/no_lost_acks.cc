@@ -180,11 +180,12 @@ class LostAcks {
 
   void conclude() {
     const std::uint64_t unverified = result_.operations - looked_for_ - overwritten_;
-    result_.summary = fmt::format(
-        "{} writes acknowledged, {} verified: {} lost, {} invented, {} duplicated; {} with an unknown outcome were "
-        "applied",
-        result_.operations, looked_for_, count_of(ViolationClass::kLost), count_of(ViolationClass::kInvented),
-        count_of(ViolationClass::kDuplicated), recovered_);
+    const std::uint64_t invented = count_of(ViolationClass::kInvented);
+    const std::uint64_t duplicated = count_of(ViolationClass::kDuplicated);
+    result_.summary = fmt::format("{} writes acknowledged, {} verified: {} lost", result_.operations, looked_for_,
+                                  count_of(ViolationClass::kLost));
+    if (invented + duplicated > 0) result_.summary += fmt::format(", {} invented, {} duplicated", invented, duplicated);
+    if (recovered_ > 0) result_.summary += fmt::format("; {} with an unknown outcome were applied", recovered_);
     if (overwritten_ > 0) result_.summary += fmt::format("; {} were overwritten before any read", overwritten_);
     if (unverified > 0) result_.summary += fmt::format("; {} are not verified", unverified);
     tell_missing();
@@ -203,8 +204,8 @@ class LostAcks {
     }
     if (!unjudged_.empty()) result_.summary += "; " + unjudged_;
     if (unread_.empty()) return;
-    result_.summary +=
-        fmt::format("; no final read of {} keys, the first {}", unread_.size(), history_.key_text(unread_.front()));
+    result_.summary += fmt::format("; {} of the keys had no final read, starting with key {}", unread_.size(),
+                                   history_.key_text(unread_.front()));
   }
 
   // What was not lost, and yet not shown.

@@ -122,8 +122,9 @@ TEST(NoLostAcks, TheEvidenceSaysWhenAnObjectVanished) {
   builder.add("append", 6, Function::kRead, 1, std::nullopt, 304'000, 304'001).final = true;
   for (const CheckResult& result :
        {check_acks(builder.history()), check_linearizable(builder.history(), {.accounts_for_writes = true})}) {
-    EXPECT_THAT(shortened_evidence(result.evidence, 6),
-                testing::IsSupersetOf({HasSubstr("last good read: process 3"), HasSubstr("first denial: process 4")}));
+    EXPECT_THAT(
+        shortened_evidence(result.evidence, 6),
+        testing::IsSupersetOf({HasSubstr("last good read: process 3"), HasSubstr("first missed by: process 4")}));
   }
 }
 

@@ -138,10 +138,13 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   // Of all that could be stale: the 99th percentile is the hundredth part from above.
   const std::size_t hundredth = result.operations / 100;
   const Duration p99 = hundredth < stale.size() ? stale[hundredth].age() : Duration::zero();
-  result.summary =
-      fmt::format("{} of {} reads missed an acknowledged write; the oldest by {}, p99 {}{}; {} could be too old",
-                  stale.size(), reads, human(oldest), human(p99),
-                  stale.empty() ? "" : few_requests_remark(0.99, result.operations), result.operations);
+  result.summary = fmt::format("{} of {} reads missed an acknowledged write", stale.size(), reads);
+  if (!stale.empty()) {
+    const bool are_few = !few_requests_remark(0.99, result.operations).empty();
+    result.summary += fmt::format("; the worst was {} out of date (p99 {}{})", human(oldest), human(p99),
+                                  are_few ? ", from too few reads to be reliable" : "");
+  }
+  result.summary += fmt::format("; {} of all reads began late enough after a write to test this", result.operations);
   constexpr std::size_t kMostExamples = 3;
   for (const StaleRead& one : stale) {
     add_finding(result, fmt::format("{} old: {}", human(one.age()), history.describe(*one.read)),
@@ -157,7 +160,7 @@ CheckResult check_staleness(const History& history, const StalenessOptions& opti
   add_missed_writes(history, records, stale, expected, ViolationClass::kStale, result);
   if (result.violations.size() == 1 && result.violations.front().type == ViolationClass::kStale) {
     result.violations.front().detail =
-        fmt::format("{} of {} reads missed an acknowledged write{}; the oldest by {}", stale.size(), reads,
+        fmt::format("{} of {} reads missed an acknowledged write{}; the worst was {} out of date", stale.size(), reads,
                     expected == Reads::kCurrent ? "" : " for over " + human(allowed), human(oldest));
   }
   return result;

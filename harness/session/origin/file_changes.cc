@@ -70,7 +70,8 @@ std::string change_of_count(const TeamHosts& team, const std::string& component,
                        reuse);
   const language::ComponentSpec* const spec = language::standard_vocabulary().component(component);
   if (listed > 0 || !team.configures(component) || spec == nullptr || spec->production < 2) return "";
-  return "assumed: your files give no number of nodes, so the scenario or a setting chose it";
+  return fmt::format("assumed to have {} node{}, as the scenario or a setting says, because your files give no number",
+                     count, count == 1 ? "" : "s");
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ TEST(ChangesToHosts, NameOtherCounts) {
   EXPECT_THAT(differences_for({.differences = changes_to_hosts(team, {{"dcs", 3}, {"postgres", 2}, {"vault", 3}})}),
               testing::ElementsAre(testing::HasSubstr("which makes 2, and the cell has 3"),
                                    "postgres: your files have 3 nodes, and the cell has 2",
-                                   testing::StartsWith("vault: assumed: your files give no number")));
+                                   testing::StartsWith("vault: assumed to have 3 nodes, as the scenario")));
 }
 
 }  // namespace
