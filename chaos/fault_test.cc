@@ -30,7 +30,7 @@ TEST_F(FaultTest, AProofNamesOnlyAFewOfManyProcesses) {
   const auto kill = make("kill");
   ASSERT_TRUE(kill->apply());
   EXPECT_THAT(kill->prove({}).value(),
-              testing::ContainsRegex("^the processes [^,]*, [^,]*, [^,]* and 37 more are gone from vault-0"));
+              testing::ContainsRegex("^40 processes are gone from vault-0 [^,]*, [^,]*, [^,]* and 37 more"));
 }
 
 TEST_F(FaultTest, AProgramStandsStillWhileItsSupervisorRuns) {

@@ -92,7 +92,8 @@ TEST_F(HostLinkTest, AKubernetesNodeIsCutFromAllOthersAndItsPodsFromTheirs) {
   ASSERT_TRUE(proof) << proof.error().message();
   EXPECT_THAT(*proof, HasSubstr("host > control, control > host, host > host-2, host-2 > host"));
   EXPECT_THAT(*proof, HasSubstr("; host has vault-0;"));
-  EXPECT_THAT(*proof, HasSubstr("vault-0 to vault-1:8200 got through in 1.00ms before, and not within 250ms now"));
+  EXPECT_THAT(*proof,
+              HasSubstr("vault-0 connected to vault-1:8200 in 1.00ms before the fault, and now cannot within 250ms"));
   ASSERT_TRUE(fault->undo());
   EXPECT_EQ(links_.active(), 0U);
   EXPECT_EQ(substrate_.fake_links().active(), 0U) << "the pods' own were left alone";

@@ -55,8 +55,8 @@ class HostLinkFault final : public NodeFault {
       if (tried.error().kind() != ErrorKind::kTimeout) {
         return fail(ErrorKind::kSystem, "{} to port {} of {}: {}", way.from, way.port, way.to, tried.error());
       }
-      proof += fmt::format("; {} to {}:{} got through in {} before, and not within {} now", way.from, way.to, way.port,
-                           human(way.before), human(kCut));
+      proof += fmt::format("; {} connected to {}:{} in {} before the fault, and now cannot within {}", way.from, way.to,
+                           way.port, human(way.before), human(kCut));
     }
     return proof;
   }

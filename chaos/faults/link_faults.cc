@@ -103,8 +103,8 @@ class Partition final : public LinkHarm {
       const auto tried = try_way(probe, kLongest);
       if (tried) return fail(ErrorKind::kSystem, "{} still reaches port {} of {}", probe.from, probe.port, probe.to);
       if (tried.error().kind() == ErrorKind::kTimeout) {
-        return fmt::format("{} to {}:{} got through in {} before, and not within {} now", probe.from, probe.to,
-                           probe.port, human(way_before_), human(kLongest));
+        return fmt::format("{} connected to {}:{} in {} before the fault, and now cannot within {}", probe.from,
+                           probe.to, probe.port, human(way_before_), human(kLongest));
       }
     }
     return fail(ErrorKind::kSystem, "no link that was open before the cut could be tried");

@@ -31,7 +31,10 @@ std::string listed_processes(const std::vector<NodeProcess>& processes) {
 }
 
 std::string ended_on(const std::string& node, const std::vector<NodeProcess>& processes) {
-  if (processes.size() != 1) return fmt::format("the processes {} are gone from {}", listed_processes(processes), node);
+  if (processes.size() != 1) {
+    return fmt::format("{} processes are gone from {} (by PID and program: {})", processes.size(), node,
+                       listed_processes(processes));
+  }
   return fmt::format("{} (PID {}) is gone from {}", processes.front().program, processes.front().id, node);
 }
 

@@ -55,8 +55,7 @@ EventText text_of_mark(const Event& event) {
   if (const auto* const one = event.as<DroppedApiPackets>())
     return {"dropped Kubernetes API packets of " + one->node, std::to_string(one->count)};
   if (const auto* const one = event.as<EventSeen>())
-    return {"event seen",
-            fmt::format("{:.1f} ms from {} until {}", 1000 * seconds(one->delay), one->event, one->effect)};
+    return {"event seen", fmt::format("{} {:.1f} ms after {}", one->effect, 1000 * seconds(one->delay), one->event)};
   if (const auto* const one = event.as<EventMissed>())
     return {"event missed", one->trigger + (one->has_come ? " came, but " : " did not come ") + one->rest};
   if (const auto* const one = event.as<NotServed>()) return {"not served", one->why};

@@ -133,7 +133,9 @@ void Progress::load(const nlohmann::json& event) {
     if (workload.value("probes_fail", false)) active += "; new connections fail for " + workload.value("name", "");
   }
   if (style_ == ProgressStyle::kTerminal) {
-    block_ = fit(fmt::format("{:6.1f}s  {:.0f} of {:.0f} s  {}", seconds(now() - begin_), at, of, active)) + "\n";
+    block_ =
+        fit(fmt::format("{:6.1f}s  {:.0f} of {:.0f} s planned so far  {}", seconds(now() - begin_), at, of, active)) +
+        "\n";
     block_ += fit(fmt::format("{:>22} {:>7} {:>7} {:>8} {:>7} {:>6} {:>7} {:>7}", "", "done/s", "target", "p99 ms",
                               "pending", "fail", "unknown", "dropped"));
     for (const auto& workload : event.at("workloads")) {
@@ -149,7 +151,7 @@ void Progress::load(const nlohmann::json& event) {
   }
   if (at < plain_after_s_) return;
   plain_after_s_ = at + (verbose_ ? kVerbosePlainEvery : kPlainEvery);
-  std::string text = fmt::format("load     {:.0f} of {:.0f} s, {}", at, of, active);
+  std::string text = fmt::format("load     {:.0f} of {:.0f} s planned so far, {}", at, of, active);
   for (const auto& workload : event.at("workloads")) {
     text += fmt::format("; {} {:.0f}/s p99 {:.0f}ms, {} fail, {} unknown", workload.at("name").get<std::string>(),
                         workload.at("rate").get<double>(), workload.at("p99_ms").get<double>(),

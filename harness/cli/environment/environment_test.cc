@@ -91,7 +91,7 @@ TEST_F(TeamEnvironment, OnlyBuiltInScenariosAreFastByDefault) {
       described("mine"),
       AllOf(has("stack.vault.performance_multiplier", "5", "tuning: upstream"), has("stack.postgres.ttl", "30s"),
             has("stack.postgres.patroni", "4[.0-9]+"), has("stack.postgres.replication", "synchronous"),
-            has("stack.dcs.election_timeout", "1s"), HasSubstr("times are 4.3 times as long")));
+            has("stack.dcs.election_timeout", "1s"), HasSubstr("around them 4.3 times as long")));
   write_scenario("stack: {tuning: fast}");
   EXPECT_THAT(described("mine"), AllOf(has("stack.vault.performance_multiplier", "1"), Not(HasSubstr("as long"))));
 }

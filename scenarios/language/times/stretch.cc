@@ -202,8 +202,10 @@ Plan fitted_to_stack(Plan plan, const ResolvedStack& written, const Vocabulary& 
 
 std::string stretch_note(const Plan& plan) {
   if (!plan.stretch) return "";
-  if (plan.stretch->factor > 1)
-    return fmt::format("The scenario's times are {:.1f} times as long: {}.", plan.stretch->factor, plan.stretch->why);
+  if (plan.stretch->factor > 1) {
+    return fmt::format("chamber made the faults and the time around them {:.1f} times as long, because {}.",
+                       plan.stretch->factor, plan.stretch->why);
+  }
   return fmt::format("The scenario's times are not stretched: {}.", plan.stretch->why);
 }
 

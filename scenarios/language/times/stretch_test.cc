@@ -107,7 +107,8 @@ TEST(Stretch, Patroni4RaisesTheDefaultTtlAndSaysWhy) {
   EXPECT_EQ(to_text(ttl->value), "20s");
   EXPECT_EQ(ttl->source.text(), "Patroni 4.1.5 takes no ttl below 20 s");
   EXPECT_EQ(stretch_note(language::plan_from_json(to_json(plan).dump(), "plan.json").value()),
-            "The scenario's times are 2.5 times as long: Patroni's ttl is 20 s and its loop_wait 1 s.");
+            "chamber made the faults and the time around them 2.5 times as long, because Patroni's ttl is 20 s and its "
+            "loop_wait 1 s.");
 }
 
 TEST(Stretch, ATtlThatPatroni4WouldRaiseIsRefused) {

@@ -32,8 +32,8 @@ void record_components_of_loads(const language::Plan& plan, Recorder& recorder) 
 FinalExamination record_final_examination(const RunRequest& request, Recorder& recorder, Duration patience,
                                           std::set<std::string> given_up, std::set<std::string> removed) {
   Platform& platform = request.platform;
-  request.progress("nodes",
-                   fmt::format("chamber examines every node. An unhealthy one gets {} to recover.", human(patience)));
+  request.progress(
+      "nodes", fmt::format("chamber examines every node. An unhealthy one has {} left to recover.", human(patience)));
   const auto nodes = examine_nodes(platform.substrate(), platform.components(),
                                    {.patience = patience,
                                     .given_up = std::move(given_up),
