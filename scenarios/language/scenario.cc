@@ -381,13 +381,14 @@ Shape<Scenario> scenario_shape(const Vocabulary& vocabulary, const Shape<StackEn
                 "Delays the faults and the end of the load by this share of the failure detection cycle, such as "
                 "Patroni's loop_wait.")
       .optional("stretch", &Scenario::stretch, document::flag(),
-                "The times of the faults and the duration are written for chamber's fast timeouts, and grow with "
-                "slower servers. Built-in scenarios have it.")
+                "If the servers' timeouts are longer than chamber's fast ones, chamber lengthens the faults, their "
+                "start times and the duration to match. Built-in scenarios have it.")
       .optional("within_tolerance", &Scenario::within_tolerance, document::flag(),
                 "A fault waits until its component has fewer affected nodes than it tolerates. A fault that cannot "
                 "start before its end time is skipped and reported.")
       .required("duration", &Scenario::duration, document::duration({std::chrono::seconds(1), kLongestRun}),
-                "The duration of the load, such as 40s. With `steps` it is optional, and the least duration.")
+                "The duration of the load, such as 40s. With `steps` it is optional: the load lasts at least this "
+                "long, and longer if the steps need it.")
       .optional("settle", &Scenario::settle, document::duration({Duration(0), hours(1)}),
                 "The pause between the end of the load and the final reads.")
       .required("checks", &Scenario::checks,

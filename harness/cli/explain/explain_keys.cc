@@ -13,6 +13,7 @@
 #include "harness/cli/explain/schemas.h"
 #include "harness/document/parse.h"
 #include "harness/document/shape.h"
+#include "scenarios/words/words.h"
 
 namespace chamber {
 namespace {
@@ -212,6 +213,17 @@ class KeyExamples {
   std::optional<Roots> roots_;
 };
 
+// The schema has only the defaults of the fast tuning.
+bool is_set_by_upstream_tuning(const SchemaKey& key) {
+  const language::Vocabulary& vocabulary = language::standard_vocabulary();
+  for (const language::ComponentSpec& component : vocabulary.components) {
+    if (key.path != fmt::format("stack.{}.{}", component.name, key.name())) continue;
+    const auto upstream = vocabulary.upstream_settings(component);
+    return upstream.has_value() && upstream->find(key.name()) != nullptr;
+  }
+  return false;
+}
+
 // `same` are keys with one name and one description.
 Explanation explain_same_keys(const std::vector<const SchemaKey*>& same, const SchemaKeys& keys, const KeyFile& file,
                               KeyExamples& examples) {
@@ -234,7 +246,11 @@ Explanation explain_same_keys(const std::vector<const SchemaKey*>& same, const S
     one.lines.push_back(
         fmt::format("{:24} {}", yaml_value_text(choices[i]->at("const")), choices[i]->value("description", "")));
   std::string value = schema.contains("default") ? yaml_value_text(schema.at("default")) : "";
-  if (has_one_default && !value.empty()) one.lines.push_back("default: " + value);
+  if (has_one_default && !value.empty()) {
+    one.lines.push_back("default: " + value);
+    if (is_setting && is_set_by_upstream_tuning(first))
+      one.lines.back() += " with `tuning: fast`; `tuning: upstream` uses upstream's default instead";
+  }
   if (value.empty() && !choices.empty()) value = yaml_value_text(choices.front()->at("const"));
   const bool is_telling = !value.empty() && value != "{}" && value != "[]";
   if (is_setting) {

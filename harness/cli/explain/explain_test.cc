@@ -29,6 +29,7 @@ TEST(Explain, KnowsEachKindOfWord) {
   for (const auto& [word, text] : std::map<std::string, std::string>{
            {"kill", "do: kill"},
            {"ttl", "--set stack.postgres.ttl=8s"},
+           {"performance_multiplier", "default: 1 with `tuning: fast`"},
            {"stack.postgres.replication", "asynchronous"},
            {"faults[0].rebuild_within", "in: replace, wipe"},
            {"vary", "key of a matrix: axes.vary"},
