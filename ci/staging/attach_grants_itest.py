@@ -147,7 +147,7 @@ class Scripts(AttachCase):
         (self.directory / "all.yaml").write_text(LOAD_ON_ALL + f"faults: [{{at: 1s, {PARTITION}}}]\n")
         self.owner.await_healthy()
         command = self.start_run("all.yaml")
-        self.expect(command, 0, "not within")
+        self.expect(command, 0, "now cannot within")
         return command.output
 
     def test_they_stop_at_objects_that_they_did_not_create(self) -> None:

@@ -94,7 +94,7 @@ class Timing(AttachCase):
 class Stops(AttachCase):
     def stopped_by(self, cause: Callable[[], object], pattern: str, then: Callable[[], object] = lambda: None) -> None:
         command = self.start_run(self.write_scenario(PARTITION))
-        command.await_output("not within")
+        command.await_output("now cannot within")
         self.assertNotEqual(self.owner.faults(), [])
         since = time.monotonic()
         cause()
