@@ -117,7 +117,12 @@ nlohmann::json environment_rows(const matrix::Environment& environment, std::vec
 
 void announce_setup(const language::ResolvedStack& stack, const matrix::ChosenEnvironment& environment,
                     const std::vector<std::string>& overrides, Progress& progress) {
-  progress.line(fmt::format("The servers run with {}.", language::setup_text(stack, language::standard_vocabulary())));
+  language::ResolvedStack shown = stack;
+  if (stack.environment) shown.environment = fmt::format("\"{}\"", *stack.environment);
+  const bool fills_in = stack.environment.has_value() && *stack.tuning == language::kUpstream;
+  progress.line(fmt::format("The test's own servers run with {}.{}",
+                            language::setup_text(shown, language::standard_vocabulary()),
+                            fills_in ? " Upstream's defaults only fill in what is not set." : ""));
   for (const matrix::OverriddenSetting& lost : *environment.overridden) {
     const std::string path = "stack." + lost.path + "=";
     if (std::ranges::none_of(overrides, [&](const std::string& one) { return one.starts_with(path); }))

@@ -231,7 +231,7 @@ Result<void> require_same_plan(const fs::path& folder, const matrix::Plan& now) 
 void print_setups(const matrix::Plan& made, const language::Catalogue& catalogue, const CommonOptions& common) {
   if (common.json) return;
   for (const std::string& setup : setups_of_cases(made, catalogue))
-    fmt::print(stderr, "The servers run with {}.\n", escape_terminal(setup));
+    fmt::print(stderr, "The test's own servers run with {}.\n", escape_terminal(setup));
 }
 
 Result<int> run_cases(const matrix::Plan& made, const MatrixOptions& options) {

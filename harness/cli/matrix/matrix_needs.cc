@@ -125,9 +125,11 @@ std::set<std::string> setups_of_cases(const matrix::Plan& plan, const language::
     Result<CaseRun> run = run_of_case(test, catalogue, reader);  // a case that cannot be planned says so itself
     if (!run || names_platform(run->on)) continue;
     language::ResolvedStack& stack = run->plan.stack;
-    if (test.values.front() != matrix::kAsWritten) stack.environment = test.values.front();
+    if (test.values.front() != matrix::kAsWritten) stack.environment = fmt::format("\"{}\"", test.values.front());
     if (!plan.is_measurement) stack.components.clear();  // a matrix has too many
-    setups.insert(language::setup_text(stack, reader.vocabulary()));
+    const bool fills_in = stack.environment.has_value() && *stack.tuning == language::kUpstream;
+    setups.insert(language::setup_text(stack, reader.vocabulary()) +
+                  (fills_in ? ". Upstream's defaults only fill in what is not set" : ""));
   }
   return setups;
 }
