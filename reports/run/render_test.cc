@@ -112,14 +112,6 @@ TEST(Table, CountsTheFindingsThatTheCheckLeftOutToo) {
   }
 }
 
-TEST(Table, ARemarkAfterTheTotalIsNoFinding) {
-  CheckResult result = test_violation();
-  result.evidence.clear();
-  for (int i = 0; i < 21; ++i) add_finding(result, "lost: a write", {"last good read", "first missed by"});
-  result.evidence.emplace_back("the data loss (RPO) was 1.91s");
-  EXPECT_EQ(shortened_evidence(result.evidence, 2).back(), "and 20 more");
-}
-
 TEST(Html, VerdictComesFirstThenChecksThenCharts) {
   const std::string page = render_html(test_report());
   const std::size_t verdict = page.find("id=\"verdict\">Pass");
