@@ -19,17 +19,10 @@ std::optional<std::uint64_t> stated_total(std::string_view line) {
   return parsed.ec == std::errc() ? std::optional(total) : std::nullopt;
 }
 
-// A line after the stated total is a remark about the whole list, and no finding.
 std::uint64_t count_findings(std::span<const std::string> evidence) {
   std::uint64_t count = 0;
-  bool has_total = false;
   for (const std::string& line : evidence) {
-    if (const std::optional<std::uint64_t> total = stated_total(line)) {
-      count = std::max(count, *total);
-      has_total = true;
-    } else if (!has_total && !line.starts_with(kDetailIndent)) {
-      ++count;
-    }
+    if (!line.starts_with(kDetailIndent)) count = std::max(count, stated_total(line).value_or(count + 1));
   }
   return count;
 }

@@ -95,6 +95,8 @@ TEST_F(LostWrites, FailWhateverTheReplicationIsAndSayWhichRpoWouldAcceptThem) {
   EXPECT_EQ(verdict.overall, Judgement::kFail);
   for (const char* const kind : {"no_lost_acks", "no_stale_reads"})
     EXPECT_EQ(result_of(verdict, kind).to_accept, "`stack: {postgres: {rpo: 3s}}`") << kind;
+  // Otherwise "and N more" would count it among the lost writes.
+  EXPECT_THAT(result_of(verdict, "no_lost_acks").evidence, testing::Contains(testing::StartsWith("  the data loss")));
   EXPECT_EQ(result_of(judged(kRegister), "linearizable").to_accept, "`stack: {vault: {rpo: 3s}}`");
 }
 

@@ -128,13 +128,6 @@ TEST(NoLostAcks, TheEvidenceSaysWhenAnObjectVanished) {
   }
 }
 
-TEST(NoLostAcks, ARemarkAfterTheTotalIsNoFinding) {
-  CheckResult result;
-  for (int i = 0; i < 21; ++i) add_finding(result, "lost: a write", {"last good read", "first missed by"});
-  result.evidence.emplace_back("the data loss (RPO) was 1.91s");
-  EXPECT_EQ(shortened_evidence(result.evidence, 2).back(), "and 20 more");
-}
-
 // The twin counts, for each element of one key, what the definition says.
 Judgement twin(const History& history) {
   const Operation* final = nullptr;
