@@ -340,7 +340,7 @@ RuleFinding rpo(const GateRule& rule, const Cases& cases, const Surroundings&) {
       if (downtime.loss_is_lower_bound()) {
         is_bound = true;
         finding.offenders.push_back(
-            one.offender(fmt::format("{}: lost at least {}, which is all the lag that chamber injected",
+            one.offender(fmt::format("{}: lost at least {}, and a longer lag would lose more",
                                      downtime.workload, seconds_text(*lost_s))));
       } else if (*lost_s > seconds(**rule.limit)) {
         finding.offenders.push_back(one.offender(fmt::format("{}: lost {}", downtime.workload, seconds_text(*lost_s))));

@@ -6,7 +6,7 @@ load:
 faults:
   - {at: 5s, do: kill, target: postgres.primary, for: 17s}
 duration: 32s
-stretch: true  # the times are written for chamber's fast timeouts, and grow with slower servers
+stretch: true  # chamber lengthens the faults and the duration if your servers' timeouts are longer than its fast ones
 checks:
   - {roles_changed: postgres.primary}
   - {outage: SERVICE.api, at_most: postgres.failover_budget, total: postgres.failover_budget}

@@ -6,5 +6,5 @@ faults:
   - {at: 1s, do: partition, target: postgres-2, for: 8s}
   - {at: 2s, do: restart, target: postgres-1}
 duration: 13s
-stretch: true  # the times are written for chamber's fast timeouts, and grow with slower servers
+stretch: true  # chamber lengthens the faults and the duration if your servers' timeouts are longer than its fast ones
 checks: [{no_lost_acks: postgres.append}]

@@ -7,7 +7,7 @@ load:
 faults:
   - {at: 2s, do: kill, target: vault.leader, for: 4s}
 duration: 12s
-stretch: true  # the times are written for chamber's fast timeouts, and grow with slower servers
+stretch: true  # chamber lengthens the faults and the duration if your servers' timeouts are longer than its fast ones
 checks:
   - {linearizable: vault.register}
   - {linearizable: kv.register}
