@@ -173,8 +173,12 @@ class RunAssessor {
         std::ranges::contains(outcome_.findings, FindingKind::kStall, &AssessFinding::kind))
       return;
     std::string text = what_clients_saw(*outage_, outcome_.is_lower_bound);
-    if (const OutagePart* const longest = longest_part(); longest != nullptr && outcome_.parts.size() > 1)
+    const OutagePart* const longest = longest_part();
+    if (longest != nullptr && longest->phase == OutagePhase::kFault && outcome_.is_lower_bound) {
+      text += ", until chamber ended the fault";
+    } else if (longest != nullptr && outcome_.parts.size() > 1) {
       text += fmt::format(", of which {} took {}", phase_label(longest->phase), seconds_text(longest->length_s()));
+    }
     blame_longest_part(add(FindingKind::kOutage, length_s, text + "."));
   }
 
