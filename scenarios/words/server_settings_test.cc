@@ -74,6 +74,12 @@ TEST(ServerSettings, MistakesForPostgresPointAtTheMap) {
   }
 }
 
+TEST(ServerSettings, StrictReplicationNeedsAStandby) {
+  const auto plan = plan_with_stack("  postgres: {nodes: 1, replication: strict}\n");
+  ASSERT_FALSE(plan);
+  EXPECT_THAT(plan.error().message(), testing::HasSubstr("a single node never commits"));
+}
+
 TEST(ServerSettings, PatronisSlotsPassUnlessItWouldIgnoreThem) {
   const std::string logical = "patroni_config: {slots: {a: {type: logical, database: postgres, plugin: pgoutput}}}";
   for (const auto& [written, message] : std::map<std::string, std::string>{
