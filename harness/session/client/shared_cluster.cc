@@ -123,7 +123,7 @@ Result<void> SharedCluster::clear_for(const Request& request) {
     for (const std::string& component : components) spaces.merge(now_->releases.namespaces_of(component));
     if (why.empty()) why = reason;
   };
-  if (left_ == Left::kLostData) renew(now_->tested, "data was lost");
+  if (left_ == Left::kLostData) renew(now_->tested, "data was lost or a safety check failed");
   for (const std::string& component : request.stack.loses_power) {
     if (!now_->with_disks.contains(component)) renew({component}, "the next failure needs disks that can lose power");
   }

@@ -4,6 +4,7 @@
 
 #include "harness/check/testing/test_histories.h"
 #include "scenarios/runner/checks_of.h"
+#include "scenarios/runner/nodes/crash_rules.h"
 #include "scenarios/words/words.h"
 
 namespace chamber {
@@ -54,6 +55,18 @@ TEST(NoServerCrashed, NoOtherFaultExplainsAnExit) {
             "`skip_invariants: [{check: no server crashed, because: YOUR REASON}]`");
   EXPECT_EQ(crash_result("kill", 11, {"vault-0", "it was restarted", true, kRestartUncertainty}).judgement,
             Judgement::kPass);
+}
+
+TEST(NoServerCrashed, ASwitchoverExplainsTheRestartOfADatabasesContainer) {
+  const auto plan =
+      language::make_plan({.file = "scenarios/assess/postgres-hands-over.yaml"}, language::standard_vocabulary());
+  const FaultRecord switchover{{}, 0, "postgres.switchover"};
+  const auto is_explained = [&](const ServerCrash& crash) {
+    return crash_rules(plan.value()).exits(crash, {&switchover}) != nullptr;
+  };
+  EXPECT_TRUE(is_explained({"postgres-0", "it was restarted", true, kRestartUncertainty}));
+  EXPECT_FALSE(is_explained({"postgres-0", "it ended", true}));
+  EXPECT_FALSE(is_explained({"dcs-0", "it was restarted", true, kRestartUncertainty}));
 }
 
 TEST(NoServerCrashed, TheKillOfOneProgramExplainsOnlyAPromptExitOfItsNode) {
