@@ -30,6 +30,8 @@ Result<bool> has_meaning_on(const Target& target, const language::Plan& failure)
     const auto lacking = language::unmet_capability(failure, words, substrate.capabilities(false));
     return lacking != Capability::kPods && lacking != Capability::kApiLinks;
   }
+  // A partition leaves a pod's clients connected, so there `*-node-lost` stands for the loss of a host.
+  if (failure.name->ends_with("-host-lost")) return false;
   if (!target.platform()) return true;
   const TeamPlatform team = CHAMBER_TRY(target.expected_platform(failure));
   return std::ranges::all_of(components_of_failure(failure), [&](const std::string& name) {

@@ -63,5 +63,11 @@ TEST_F(AssessPlan, MentionsNoFailureThatCannotHappen) {
                                             Not(HasSubstr("node-drained")), Not(HasSubstr("pod-deleted"))));
 }
 
+TEST_F(AssessPlan, LosesAKubernetesNodeInPlaceOfAHost) {
+  put_database("", "");
+  EXPECT_THAT(planned(platform()), AllOf(HasSubstr("\npostgres-node-lost "), Not(HasSubstr("host-lost"))));
+  EXPECT_THAT(planned("local"), AllOf(HasSubstr("\npostgres-host-lost "), Not(HasSubstr("node-lost"))));
+}
+
 }  // namespace
 }  // namespace chamber::test
