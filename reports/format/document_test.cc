@@ -38,6 +38,13 @@ TEST(DocumentRenderers, KeepTextAsTextInEveryBlock) {
     EXPECT_THAT(to_markdown(document), Not(HasSubstr(markup)));
 }
 
+TEST(DocumentRenderers, KeepTheLinesOfASnippet) {
+  Document document;
+  document.pair("Values", {{"Merge this:", Phrase::kProse}, {"a:\n  b: 1\n", Phrase::kOutput}});
+  EXPECT_THAT(to_terminal(document), testing::EndsWith("this:\n                a:\n                  b: 1\n"));
+  EXPECT_THAT(to_markdown(document), testing::EndsWith("this:\n  ```\n  a:\n    b: 1\n  ```\n"));
+}
+
 TEST(DocumentRenderers, KeepTextAsTextAroundAPageAndInAFold) {
   const std::string text = "<img>";
   Document document;

@@ -31,8 +31,16 @@ std::string markdown_phrase(const Phrase& phrase) {
 // Each line begins with `lead`.
 std::string markdown_lines(std::span<const Phrase> lines, std::string_view lead) {
   std::string out;
-  for (const Phrase& one : lines)
-    out += fmt::format("{}{}{}\n", lead, one.style == Phrase::kItem ? "- " : "", markdown_phrase(one));
+  for (const Phrase& one : lines) {
+    // A backtick could end the fence.
+    if (one.style == Phrase::kOutput && !one.text.contains('`')) {
+      out += fmt::format("{}```\n", lead);
+      for (const std::string& line : text::lines(one.text)) out += fmt::format("{}{}\n", lead, escape_terminal(line));
+      out += fmt::format("{}```\n", lead);
+    } else {
+      out += fmt::format("{}{}{}\n", lead, one.style == Phrase::kItem ? "- " : "", markdown_phrase(one));
+    }
+  }
   return out;
 }
 

@@ -62,6 +62,11 @@ class TerminalWriter {
     std::string out;
     for (const Phrase& phrase : lines) {
       if (!phrase.markup.empty()) continue;
+      if (phrase.style == Phrase::kOutput) {
+        for (const std::string& line : text::lines(phrase.text))
+          out += std::string(indent, ' ') + escape_terminal(line) + "\n";
+        continue;
+      }
       const bool is_item = phrase.style == Phrase::kItem;
       const std::size_t width = std::max<std::size_t>(style_.width, indent + 22) - indent - (is_item ? 2 : 0);
       const std::string safe = escape_terminal(phrase.text);
