@@ -33,7 +33,7 @@ TEST_F(FaultTest, ACutToTheApiIsProvenOnThatLinkAndCountsThePodsOwnPackets) {
       try_make({.name = "partition", .targets = {"vault-0"}, .others = {"vault-1", kKubernetesApi}}).value();
   EXPECT_THAT(fault->describe(), HasSubstr("Kubernetes API"));
   ASSERT_TRUE(fault->apply());
-  EXPECT_THAT(fault->prove({}).value(), HasSubstr("vault-0 to kubernetes.api:443"));
+  EXPECT_THAT(fault->prove({}).value(), HasSubstr("vault-0 connected to kubernetes.api:443"));
   ASSERT_FALSE(substrate_.fake_links().connect_time("vault-0", kKubernetesApi, 443, Deadline::in(kTimeToLive)));
   EXPECT_THAT(fault->dropped_api_packets(), testing::ElementsAre(testing::Pair("vault-0", 1)));
   ASSERT_TRUE(fault->undo());
