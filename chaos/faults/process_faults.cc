@@ -113,13 +113,11 @@ class EndingFault : public HoldingFault {
 
   Result<std::string> prove_gone(const std::string& node) {
     // Kubernetes may just be starting a team's container again, whose first process is frozen a moment later.
-    CHAMBER_CHECK(eventually(
-        {.what = "the processes of " + node + " to be gone", .deadline = Deadline::in(std::chrono::seconds(1))},
-        [&]() -> Result<void> {
-          const auto left = substrate_.processes().processes_in(node);
-          if (left.empty()) return {};
-          return fail(ErrorKind::kSystem, "{} still runs {}", node, listed_processes(left));
-        }));
+    const Wait wait{"the processes of " + node + " to be gone", Deadline::in(std::chrono::seconds(1))};
+    CHAMBER_CHECK(eventually(wait, [&]() -> Result<void> {
+      const auto left = substrate_.processes().processes_in(node);
+      return left.empty() ? Result<void>() : fail(ErrorKind::kSystem, "{} still runs {}", node, listed_processes(left));
+    }));
     return died_[node].empty() ? node + " stays down" : ended_on(node, died_[node]);
   }
 

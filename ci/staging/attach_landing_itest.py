@@ -27,7 +27,8 @@ class Landing(AttachCase):
             self.assertRegex(command.output, rf"removed [1-9]\d* items of the run r\w+ from {service}")
 
     def test_a_partition_is_proven_and_removed(self) -> None:
-        self.expect(self.start_run(self.write_scenario("do: partition, target: vault.standby.one, for: 4s", 10)), 0, "now cannot within")
+        self.expect(self.start_run(self.write_scenario("do: partition, target: vault.standby.one, for: 4s", 10)), 0,
+                    "now cannot within")
         self.assertEqual(self.owner.faults(), [])
 
 

@@ -339,9 +339,8 @@ RuleFinding rpo(const GateRule& rule, const Cases& cases, const Surroundings&) {
       worst_s = std::max(worst_s, *lost_s);
       if (downtime.loss_is_lower_bound()) {
         is_bound = true;
-        finding.offenders.push_back(
-            one.offender(fmt::format("{}: lost at least {}, and a longer lag would lose more",
-                                     downtime.workload, seconds_text(*lost_s))));
+        finding.offenders.push_back(one.offender(fmt::format("{}: lost at least {}, and a longer lag would lose more",
+                                                             downtime.workload, seconds_text(*lost_s))));
       } else if (*lost_s > seconds(**rule.limit)) {
         finding.offenders.push_back(one.offender(fmt::format("{}: lost {}", downtime.workload, seconds_text(*lost_s))));
       }

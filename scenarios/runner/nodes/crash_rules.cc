@@ -135,8 +135,9 @@ class ExitCauses {
   [[nodiscard]] bool restarts(const FaultRecord& fault, const std::string& node) const {
     const language::FaultSpec& spec = spec_of(fault);
     const bool ends_it = spec.effects.ends_processes || spec.effects.freezes || !spec.upgraded_server.empty();
-    // house: CloudNativePG ends the former primary's container in a switchover, and Kubernetes starts it as a standby.
-    if (spec.moves_role == "postgres.primary" && component_named_by(node) == spec.component) return true;
+    // CloudNativePG ends the former primary's container in a switchover, and Kubernetes starts it as a standby.
+    const bool is_switchover = spec.moves_role == "postgres.primary";  // house: a plan does not know a team's operator
+    if (is_switchover && component_named_by(node) == spec.component) return true;
     return reaches_any_node(fault) || (ends_it && std::ranges::contains(fault.nodes, node));
   }
 
